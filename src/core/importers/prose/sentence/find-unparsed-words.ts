@@ -1,3 +1,4 @@
+import { findClause, isBoundary, isClausePunctuation, rangeAround } from "./clause.ts";
 import type { Fact } from "./parser-state.ts";
 import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
 
@@ -53,24 +54,6 @@ const reorderingWords = /^(?:until|till|earlier|previously|prior|beforehand|ago|
 /** "S1 or S2 crashes" would be misread as "S1 and S2 crash". */
 const alternativeWords = /^(?:or|one of)$/;
 
-const isClausePunctuation = ({ kind, text }: Token) => kind === "sign" && /[,:;()]/.test(text);
-const isBoundary = (word: Token) =>
-  isClausePunctuation(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
-
-/** The range [start, end) of the phrase around the word at `index`. */
-function rangeAround(
-  words: readonly Token[],
-  index: number,
-  isEnd: (word: Token) => boolean,
-): readonly [number, number] {
-  const end = words.findIndex((word, at) => at > index && isEnd(word));
-  return [words.findLastIndex((word, at) => at < index && isEnd(word)) + 1, end === -1 ? words.length : end];
-}
-
-export function clauseAround(words: readonly Token[], index: number): readonly Token[] {
-  return words.slice(...rangeAround(words, index, isBoundary));
-}
-
 function sharesClause(words: readonly Token[], index: number, otherIndexes: readonly number[]): boolean {
   const [from, to] = rangeAround(words, index, isBoundary);
   return otherIndexes.some((at) => at >= from && at < to);
@@ -113,7 +96,7 @@ function choosesByPosition({ words, claims, facts }: WordUsage, index: number): 
   const isPosition = hasKind(word, ["first", "last"]) || hasText(word, /^(?:high|larg|bigg|new)est$/);
   if ((!isPosition && word?.kind !== "others") || !sharesClause(words, index, claims)) return false;
   // As in "S3 is the first server to crash".
-  if (clauseAround(words, index).some(({ kind }) => kind === "name")) return false;
+  if (findClause(words, index).words.some(({ kind }) => kind === "name")) return false;
 
   const hasParticle = words[index + 1]?.text === "的";
   const nounIndex = hasParticle ? index + 2 : index + 1;
@@ -161,7 +144,7 @@ export function findUnparsedWords(text: string, usage: WordUsage): readonly Unpa
     if (!isUnparsed) return [];
     const isEventOrValue = (other: Token) =>
       eventKinds.has(other.kind) || (value !== undefined && /^(?:zxid|epoch)$/.test(other.kind));
-    const isRemark = kind !== "joint" && !clauseAround(words, index).some(isEventOrValue);
+    const isRemark = kind !== "joint" && !findClause(words, index).words.some(isEventOrValue);
     return [{ word, isRemark }];
   });
 }

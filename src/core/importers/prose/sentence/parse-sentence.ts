@@ -1,16 +1,6 @@
 import { type EventWord, findEventWords } from "./event-words.ts";
+import { readEvent, readLoss, readStillUp } from "./events.ts";
 import {
-  markLastStart,
-  readDisconnection,
-  readEvent,
-  readLoss,
-  readPartition,
-  readStart,
-  readStartOrder,
-  readStillUp,
-} from "./events.ts";
-import {
-  clauseAround,
   findSkippedStarts,
   findUnparsedWords,
   isUnknownAndOffTopic,
@@ -20,6 +10,7 @@ import {
 } from "./find-unparsed-words.ts";
 import { isServerNameToken } from "./parse-server-reference.ts";
 import { type Fact, ParserState } from "./parser-state.ts";
+import { readDisconnection, readPartition } from "./partitions.ts";
 import {
   readBareNumber,
   readElected,
@@ -28,6 +19,7 @@ import {
   readLeader,
   readObserver,
 } from "./roles-and-zxids.ts";
+import { markLastStart, readStart, readStartOrder } from "./starts.ts";
 import {
   findReferenceAtCursor,
   finishSubject,
@@ -227,7 +219,7 @@ function readNegation(state: ParserState): void {
   state.isNegated = true;
   state.negationIndex = state.currentToken;
   // Some negations say nothing about the scenario, such as "S1 does not have a majority".
-  const clause = clauseAround(state.words, state.currentToken);
+  const clause = state.clause.words;
   const isAboutQuorum = clause.some(({ text }) => /majority|quorum|过半|半数|多数/.test(text));
   const isAboutData =
     clause.some(({ text }) => /^(?:data|history|据)$/.test(text)) &&

@@ -1,5 +1,6 @@
-import type { ServerReference } from "./parse-server-reference.ts";
-import type { Token, TokenKind } from "./tokenize.ts";
+import { type Clause, findClause } from "./clause.ts";
+import { parseServerReference, type ServerReference } from "./parse-server-reference.ts";
+import { hasKind, type Token, type TokenKind } from "./tokenize.ts";
 
 /** Offsets in the sentence: `at` of the key word, such as "crashes", and `end` after the last word. */
 interface FactPosition {
@@ -8,6 +9,19 @@ interface FactPosition {
 }
 
 export type ServerEventKind = "fail" | "restart" | "pause" | "resume";
+
+/** What the words around an event say about its place among the others. */
+export interface EventOrder {
+  readonly isTogether?: boolean;
+  /** A word such as "then", "too" or "again" shows that the event is not one mentioned earlier. */
+  readonly isFurther?: boolean;
+  /** A clause such as "after it crashes" may refer to a crash that was already described. */
+  readonly isBackReference?: boolean;
+  readonly namesOldLeader?: boolean;
+  readonly when?: "first" | "last";
+}
+
+export type StartTime = "first" | "later" | "last";
 
 export type Fact = FactPosition &
   Pick<ServerReference, "position"> &
@@ -19,25 +33,14 @@ export type Fact = FactPosition &
     /** `isOutcome` is set for an election result, such as "S3 wins". */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
-    | {
-        readonly says: "event";
-        readonly event: ServerEventKind;
-        readonly who: ServerReference;
-        readonly isTogether?: true;
-        /** A word such as "then", "too" or "again" shows that the event is not one mentioned earlier. */
-        readonly isFurther?: boolean;
-        /** A clause such as "after it crashes" may refer to a crash that was already described. */
-        readonly isBackReference?: boolean;
-        readonly namesOldLeader?: boolean;
-        readonly when?: "first" | "last";
-      }
+    | ({ readonly says: "event"; readonly event: ServerEventKind; readonly who: ServerReference } & EventOrder)
     /** `inOrder` is set if the servers start one at a time. */
     | {
         readonly says: "start";
         readonly who: ServerReference;
         /** Other servers started before these, as in "then S3 starts". */
         readonly isFurther?: boolean;
-        readonly when?: "first" | "later" | "last";
+        readonly when?: StartTime;
         readonly inOrder?: true;
       }
     | { readonly says: "absent"; readonly who: ServerReference }
@@ -103,6 +106,59 @@ export class ParserState {
     this.hasQuestionMark = hasQuestionMark;
   }
 
+  /** The word that is being handled, usually a verb. Its object may have been read since. */
+  get currentWord(): Token | undefined {
+    return this.words[this.currentToken];
+  }
+
+  get previousWord(): Token | undefined {
+    return this.words[this.currentToken - 1];
+  }
+
+  get clause(): Clause {
+    return findClause(this.words, this.currentToken);
+  }
+
+  get lastRead(): Token | undefined {
+    return this.words[this.at - 1];
+  }
+
+  get unread(): readonly Token[] {
+    return this.words.slice(this.at);
+  }
+
+  skipWord(): void {
+    this.at++;
+  }
+
+  /** Stops at a comma. */
+  skipInClause(kinds: readonly TokenKind[]): void {
+    while (hasKind(this.words[this.at], kinds) && this.words[this.at]?.text !== ",") this.at++;
+  }
+
+  /** The servers that the next words name or count. */
+  peekServers(): ServerReference | undefined {
+    return parseServerReference(this.words, this.at)?.found;
+  }
+
+  takeServers(): ServerReference | undefined {
+    const servers = parseServerReference(this.words, this.at);
+    if (servers) this.at = servers.next;
+    return servers?.found;
+  }
+
+  /** Reads up to the end of the sentence's last list of sids. */
+  takeAllLists(): ServerReference[] {
+    const lists: ServerReference[] = [];
+    for (let index = this.at; index < this.words.length; index = Math.max(index + 1, this.at)) {
+      const servers = parseServerReference(this.words, index);
+      if (!servers || servers.found.any !== undefined) continue;
+      lists.push(servers.found);
+      this.at = servers.next;
+    }
+    return lists;
+  }
+
   add(content: Content): void {
     this.consume();
     this.addAboutSubject(content, this.currentToken);
@@ -115,8 +171,7 @@ export class ParserState {
     if (actionFacts.has(content.says)) this.actions.push(origin);
     if (!/^(?:count|members|data|unsupported)$/.test(content.says) && !("isOutcome" in content))
       this.claims.push(origin);
-    const last = this.words[this.at - 1];
-    const end = last ? last.at + last.text.length : 0;
+    const end = this.lastRead ? this.lastRead.at + this.lastRead.text.length : 0;
     const position = this.subject?.position;
     this.facts.push({ ...content, ...(position && { position }), at: this.words[origin]?.at ?? 0, end } as Fact);
   }

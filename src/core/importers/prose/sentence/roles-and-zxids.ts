@@ -1,4 +1,3 @@
-import { clauseAround } from "./find-unparsed-words.ts";
 import { isNewLeaderNoun, isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { isSpecific, setSubjectByRole } from "./subject.ts";
@@ -77,7 +76,7 @@ export function readFollower(state: ParserState): void {
   // In "S3 crashes, and a follower too", the follower is another server.
   const isAnother =
     state.hasPredicate &&
-    clauseAround(state.words, state.currentToken).every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
+    state.clause.words.every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
     state.words[state.at]?.kind === "also";
   if (state.subject && state.subject.sids.length > 0 && !isAnother) {
     state.consumeSubject();
@@ -102,7 +101,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
   }
   if (state.words[state.at]?.kind !== "number") {
     // The sentence may make a comparison instead: "S1 has the highest zxid".
-    const isCompared = clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "talk");
+    const isCompared = state.clause.words.some(({ kind }) => kind === "talk");
     if (says !== "sid" && isCompared && !state.isInQuestion && isSpecific(state.subject)) state.add({ says: "data" });
     return;
   }
@@ -119,9 +118,7 @@ export function readFieldValue(state: ParserState, says: "zxid" | "epoch" | "sid
     of = [lastNamedSid];
   }
   // In "S3 is the leader and all zxids are 8", the subject is still S3, but the value is for every server.
-  const isShared =
-    state.subject?.sids.length === 1 &&
-    clauseAround(state.words, state.currentToken).some(({ kind }) => kind === "all");
+  const isShared = state.subject?.sids.length === 1 && state.clause.words.some(({ kind }) => kind === "all");
   const isAboutSome = isSpecific(state.subject) || state.subject?.isPartOfEnsemble;
   if (says !== "sid" && of.length === 0 && values.length === 1 && isAboutSome && !isShared) return;
   state.addPredicate(says === "sid" ? { says: "members", sids: values } : { says, of, values });

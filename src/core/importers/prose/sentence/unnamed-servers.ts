@@ -1,5 +1,4 @@
 /** An event that names no server is about the one that was named last. Other words may say more, or contradict that. */
-import { clauseAround } from "./find-unparsed-words.ts";
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { ParserState, ServerEventKind } from "./parser-state.ts";
 import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
@@ -22,10 +21,7 @@ export function describeUnnamedServers(
   const mayMeanOthers = event !== "restart" || hasText(words[currentToken + 1], /^an?$/);
   if (startsClause && mayMeanOthers && hasKind(object, nounKinds)) return describeObject(state, who);
 
-  const verbOffset = words[currentToken]?.at ?? 0;
-  const pronoun = clauseAround(words, currentToken).findLast(
-    (word) => word.at < verbOffset && (word.kind === "it" || word.text === "both"),
-  );
+  const pronoun = state.clause.beforeVerb.findLast((word) => word.kind === "it" || word.text === "both");
   const isPlural = who.roleOrPronoun === "it" && hasText(pronoun, /^(?:they|both|它们|两者)$/);
   return isPlural ? { ...who, isPlural } : who;
 }
@@ -35,8 +31,8 @@ function isJoinedNumbers(word: Token | undefined): boolean {
   return word?.kind === "label" && /^\d+ ?[/+-] ?\d+$/.test(word.text);
 }
 
-function describeObject({ words, currentToken, subject }: ParserState, who: ServerReference): ServerReference {
-  const nouns = clauseAround(words, currentToken).filter(
+function describeObject({ clause, subject }: ParserState, who: ServerReference): ServerReference {
+  const nouns = clause.words.filter(
     (word) => hasKind(word, nounKinds) && !/^(?:cluster|ensemble|集群)$/.test(word.text),
   );
   const group = findGroup(nouns);

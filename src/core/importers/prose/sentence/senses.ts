@@ -1,0 +1,34 @@
+import type { Token } from "./tokenize.ts";
+
+/** What tells words of one kind apart: "it" and "them" are both pronouns, but only one is plural. */
+const senses = {
+  again: /^again$/,
+  againBeforeVerb: /^[又再]$/,
+  also: /^(?:again|too|also|as well|也)$/,
+  after: /^(?:after|once|[之以]?[后後])$/,
+  article: /^an?$/,
+  /** Begins a clause that may repeat what is known: "after it crashes". */
+  backReference: /^(?:after|once|when|since|because|if)$/,
+  /** Ends such a clause: `宕机后`. */
+  backReferenceEnd: /^(?:[之以]?后|时)$/,
+  election: /election|选举/,
+  join: /join|加入/,
+  last: /^(?:last|最晚)$/,
+  later: /^later$/,
+  oldLeader: /^(?:(?:old|former|previous) |ex-|[原旧前]).*(?:leader|master|primary|领导|主节点|主服务器|群首)/,
+  quorum: /^(?:majority|quorum)$/,
+  /** As in "cannot reach", unlike in "is cut off". */
+  reach: /reach|see|hear|talk|communicate|通信/,
+  them: /^(?:them|它们)$/,
+  sequel: /then|后|再|接着/,
+} as const;
+
+type Sense = keyof typeof senses;
+
+export function means(word: Token | undefined, sense: Sense): boolean {
+  return word !== undefined && senses[sense].test(word.text);
+}
+
+export function anyMeans(words: readonly Token[], sense: Sense): boolean {
+  return words.some((word) => means(word, sense));
+}

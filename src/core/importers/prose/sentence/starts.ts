@@ -1,0 +1,138 @@
+import { readEvent } from "./events.ts";
+import type { ServerReference } from "./parse-server-reference.ts";
+import type { ParserState, StartTime } from "./parser-state.ts";
+import { anyMeans, means } from "./senses.ts";
+import { finishSubject, hasUnparsedSubject, isSpecific } from "./subject.ts";
+import { hasKind, type Token } from "./tokenize.ts";
+
+export function readStart(state: ParserState): void {
+  const { subject } = state;
+  if (state.isInQuestion) {
+    // "Who leads after startup?" needs no step.
+    if (!isSpecific(subject)) state.consume();
+    return;
+  }
+  if (state.isNegated) {
+    // "S3 does not start" means that S3 stays down.
+    if (subject && !hasUnparsedSubject(state)) state.add({ says: "absent", who: subject });
+    state.consumeNegation();
+  } else if (isLeftToOrder(state)) state.consume();
+  else if (startsAgain(state)) readEvent(state, "restart");
+  else addStart(state);
+  state.hasPredicate = true;
+}
+
+/** In "S1, S2 and S3 in turn start", `readStartOrder` records the starts. */
+function isLeftToOrder(state: ParserState): boolean {
+  const { subject, facts } = state;
+  if (state.expectedList === "order") return true;
+  if (subject?.roleOrPronoun === "it" && state.isNear("inTurn")) return true;
+  return facts.some((fact) => fact.says === "start" && fact.inOrder && fact.who === subject);
+}
+
+/** As in "start it again" and `再启动它`. */
+function startsAgain({ unread: [object, following], previousWord }: ParserState): boolean {
+  return object?.kind === "it" && (means(following, "again") || previousWord?.text === "再");
+}
+
+function addStart(state: ParserState): void {
+  const { subject, clause } = state;
+  const when = findStartTime(state);
+  const last = state.facts.at(-1);
+  // In "Stop S3, then start S2" and "S3 crashes and a server starts", it is not S3 that starts.
+  const isSubjectTaken = last?.says === "event" && last.who.sids === subject?.sids && subject.sids.length > 0;
+  const hasOwnSubject = subject !== undefined && subject.any === undefined && !isSubjectTaken;
+  const object = hasOwnSubject ? undefined : state.peekServers();
+  if (isSubjectTaken && !object?.sids.length) {
+    state.refuse();
+    return;
+  }
+  if (object) {
+    // In `3 servers: start S1, then S2`, this records 3 as the ensemble's size.
+    finishSubject(state);
+    state.takeServers();
+  }
+
+  const who = object ?? subject;
+  if (!who) {
+    // "At startup" names no server, and all start by default.
+    if (!clause.words.some(mayNameServer)) state.consume();
+  } else if (who.any === undefined) {
+    state.add({ says: "start", who, isFurther: means(clause.opener, "sequel"), ...(when && { when }) });
+  } else if (!object && hasNumbersAfterVerb(state)) state.refuse();
+  else state.add({ says: "count", count: who.any });
+}
+
+function mayNameServer(word: Token): boolean {
+  return hasKind(word, ["unit", "word"]) || means(word, "article");
+}
+
+function findStartTime(state: ParserState): StartTime | undefined {
+  if (state.clause.words.some((word) => word.kind === "last" && !means(word, "later"))) return "last";
+  const mentionsElection = state.words.some((word) => word.kind === "elected" || means(word, "election"));
+  const isAfterElection = mentionsElection && anyMeans(state.words, "after");
+  if (means(state.currentWord, "join") || isAfterElection || state.isNear("last")) return "later";
+  return state.isNear("first") ? "first" : undefined;
+}
+
+/** "5 servers start with S3" is not supported. */
+function hasNumbersAfterVerb(state: ParserState): boolean {
+  const hasNumbers = state.clause.afterVerb.some(({ value }) => value !== undefined);
+  return hasNumbers && !state.isNear("inTurn") && !state.isNear("zxid");
+}
+
+/** Handles "one after another" and "in the order". */
+export function readStartOrder(state: ParserState): void {
+  const { subject } = state;
+  if (isDescending(state.words)) {
+    state.refuse();
+    return;
+  }
+  // "S5 and S4 crash in turn" is left to `readEvent`.
+  if (subject && (state.isNear("down") || state.isNear("back") || state.isNear("pause"))) {
+    if (subject.sids.length > 1) state.consume();
+    return;
+  }
+  if (subject && subject.sids.length > 1) {
+    const last = state.facts.at(-1);
+    if (last?.says === "start" && last.who === subject) state.facts.pop();
+    state.add({ says: "start", who: subject, inOrder: true });
+  } else readListAfterOrder(state);
+  state.hasPredicate = true;
+}
+
+/** Without a list, as in "5 servers start one by one", all start. */
+function readListAfterOrder(state: ParserState): void {
+  state.skipInClause(["is", "fill", "sign", "start"]);
+  const list = state.peekServers();
+  if (list && list.sids.length > 1) {
+    state.takeServers();
+    state.add({ says: "start", who: list, inOrder: true });
+  } else if (state.isNear("start")) {
+    const count = state.subject?.any;
+    if (count !== undefined) state.add({ says: "count", count });
+    state.add({ says: "start", who: allServers, inOrder: true });
+  }
+}
+
+const allServers: ServerReference = { sids: [], roleOrPronoun: "all" };
+
+/** The tokenizer does not know these phrases, so one may span several tokens. */
+const descendingPhrase = /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/;
+
+/** As in "from 5 to 1" and "in reverse order". */
+function isDescending(words: readonly Token[]): boolean {
+  const hasFallingRange = words.some((first, index) => {
+    const [to, last] = words.slice(index + 1, index + 3);
+    return hasKind(first, ["name", "number"]) && to?.kind === "from" && (first.value ?? 0) > (last?.value ?? Infinity);
+  });
+  return hasFallingRange || descendingPhrase.test(words.map(({ text }) => text).join(""));
+}
+
+/** Adds the "last" of `S3 starts last` to the start that was just recorded. */
+export function markLastStart(state: ParserState, when: StartTime): void {
+  const last = state.facts.at(-1);
+  const isAfterComma = state.previousWord?.text === ",";
+  if (last?.says === "start" && !last.inOrder && !last.when && state.hasPredicate && !isAfterComma)
+    state.facts.splice(-1, 1, { ...last, when });
+}
