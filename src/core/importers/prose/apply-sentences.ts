@@ -12,6 +12,7 @@ import { targetsOf } from "../../scenario/model/written-step.ts";
 import { toScenario } from "../../scenario/plan/scenario.ts";
 import { checkShape } from "../../scenario/schema/validate-against-schema.ts";
 import { isAboveTable, isTitle } from "../lists/lines.ts";
+import { settleBorrowedServers } from "./borrowed-servers.ts";
 import { addMentionedServers, findKnownServers, listInitialLeaders } from "./mentioned-servers.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import { article } from "./sentence/tokenize.ts";
@@ -33,7 +34,8 @@ import { describeAsFlags, findUnderstoodFlags, formatFlags } from "./understood-
 export function applySentences(list: Description, written: Prose): Description {
   rejectBadCells(list);
   const names = new NameResolver(list.names);
-  const sentences = dropOutcomes(written.sentences.map((sentence) => parseWithNames(sentence, names)));
+  const read = written.sentences.map((sentence) => parseWithNames(sentence, names));
+  const sentences = settleBorrowedServers(dropOutcomes(read));
   const facts = collectFacts(sentences, written.text, written.file);
 
   let description: Description = { ...list, notices: names.addNotices(list.notices) };

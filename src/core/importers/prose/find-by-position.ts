@@ -15,7 +15,7 @@ export function findByPosition(fact: Fact, facts: readonly Fact[], sids: readonl
   return unnamed.length === 0 ? named.at(-1) : undefined;
 }
 
-function listNamedSids(fact: Fact): readonly number[] {
+export function listNamedSids(fact: Fact): readonly number[] {
   if (fact.says === "leader") return [fact.sid];
   if (fact.says === "observers") return fact.sids;
   if ("of" in fact) return fact.of;

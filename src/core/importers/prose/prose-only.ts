@@ -5,6 +5,7 @@ import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
 import { positionAt } from "../../text/line-and-column.ts";
+import { settleBorrowedServers } from "./borrowed-servers.ts";
 import { isSentence } from "./is-sentence.ts";
 import {
   countLongRange,
@@ -35,7 +36,8 @@ export function readProseOnly(text: string, file: string): Description {
   const plain = text.normalize("NFKC");
   if (plain.length > maxProseLength) throw new InputError([{ file, fault: ["tooWordy", maxProseLength] }]);
   const parts = splitAtBoundaries(plain, 0, boundaryPatterns.sentence);
-  const sentences = dropOutcomes(parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence));
+  const read = parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence);
+  const sentences = settleBorrowedServers(dropOutcomes(read));
   const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
   const prose = { sentences, text: plain, file, formatUnderstood: () => formatFlags(findUnderstoodFlags(sentences)) };
   const tooLong = parts.find((part) => part.text.length > maxSentenceLength);

@@ -28,6 +28,8 @@ export interface ServerReference {
   readonly before?: number;
 }
 
+export const allServers: ServerReference = { sids: [], roleOrPronoun: "all" };
+
 interface Found<What> {
   readonly found: What;
   /** The index of the first token after the phrase. */

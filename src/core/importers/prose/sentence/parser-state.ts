@@ -21,6 +21,9 @@ export interface EventOrder {
   readonly when?: "first" | "last";
 }
 
+/** What a clause without a subject says about its servers. "Several" is for "both", "together" and "in turn". */
+export type Borrowing = "all" | "several" | "unsaid";
+
 export type StartTime = "first" | "later" | "last";
 
 export type Fact = FactPosition &
@@ -33,15 +36,21 @@ export type Fact = FactPosition &
     /** `isOutcome` is set for an election result, such as "S3 wins". */
     | { readonly says: "leader"; readonly sid: number; readonly isOutcome?: true }
     | { readonly says: "observers"; readonly sids: readonly number[] }
-    | ({ readonly says: "event"; readonly event: ServerEventKind; readonly who: ServerReference } & EventOrder)
+    | ({
+        readonly says: "event";
+        readonly event: ServerEventKind;
+        readonly who: ServerReference;
+        readonly borrowing?: Borrowing | undefined;
+      } & EventOrder)
     /** `inOrder` is set if the servers start one at a time. */
     | {
         readonly says: "start";
         readonly who: ServerReference;
         /** Other servers started before these, as in "then S3 starts". */
         readonly isFurther?: boolean;
-        readonly when?: StartTime;
+        readonly when?: StartTime | undefined;
         readonly inOrder?: true;
+        readonly borrowing?: Borrowing | undefined;
       }
     | { readonly says: "absent"; readonly who: ServerReference }
     | { readonly says: "up"; readonly who: ServerReference }

@@ -1,9 +1,11 @@
+import { dropContradictedSubject } from "./borrowed-subject.ts";
 import { refersTo, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { means } from "./senses.ts";
 
 /** As in `S3 is cut off from S1 and S2`. */
 export function readDisconnection(state: ParserState): void {
+  dropContradictedSubject(state);
   const { subject } = state;
   const isOneLink = means(state.currentWord, "reach");
   state.skipInClause(["from", "fill", "and"]);

@@ -1,4 +1,10 @@
-import { isNewLeaderNoun, isServerNameToken, parseNumberList, parseServerReference } from "./parse-server-reference.ts";
+import {
+  isNewLeaderNoun,
+  isServerNameToken,
+  parseNumberList,
+  parseServerReference,
+  refersTo,
+} from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { isSpecific, setSubjectByRole } from "./subject.ts";
 import { hasKind, hasText, type Token } from "./tokenize.ts";
@@ -78,7 +84,10 @@ export function readFollower(state: ParserState): void {
     state.hasPredicate &&
     state.clause.words.every(({ kind }) => /^(?:follower|fill|also|sign)$/.test(kind)) &&
     state.words[state.at]?.kind === "also";
-  if (state.subject && state.subject.sids.length > 0 && !isAnother) {
+  // `其余都是follower` names no subject for the next clause.
+  const isAboutOthers =
+    refersTo(state.subject, ["others"]) && state.clause.beforeVerb.some(({ kind }) => kind === "is");
+  if (isAboutOthers || (state.subject && state.subject.sids.length > 0 && !isAnother)) {
     state.consumeSubject();
     state.hasPredicate = true;
   } else setSubjectByRole(state, "followers");

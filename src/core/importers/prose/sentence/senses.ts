@@ -19,7 +19,12 @@ const senses = {
   quorum: /^(?:majority|quorum)$/,
   /** As in "cannot reach", unlike in "is cut off". */
   reach: /reach|see|hear|talk|communicate|通信/,
+  /** 都 may mean only the servers that were just named, unlike 全部. */
+  thoseNamed: /^[都均]$/,
   them: /^(?:them|它们)$/,
+  severalAfterVerb: /^together$/,
+  severalBeforeVerb: /^(?:both|同时|一起)$/,
+  singularVerb: /s(?: up)?$/,
   sequel: /then|后|再|接着/,
 } as const;
 

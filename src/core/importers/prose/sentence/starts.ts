@@ -1,11 +1,13 @@
+import { dropContradictedSubject, findBorrowing } from "./borrowed-subject.ts";
 import { readEvent } from "./events.ts";
-import type { ServerReference } from "./parse-server-reference.ts";
-import type { ParserState, StartTime } from "./parser-state.ts";
+import { allServers } from "./parse-server-reference.ts";
+import type { Borrowing, ParserState, StartTime } from "./parser-state.ts";
 import { anyMeans, means } from "./senses.ts";
 import { finishSubject, hasUnparsedSubject, isSpecific } from "./subject.ts";
 import { hasKind, type Token } from "./tokenize.ts";
 
 export function readStart(state: ParserState): void {
+  dropContradictedSubject(state);
   const { subject } = state;
   if (state.isInQuestion) {
     // "Who leads after startup?" needs no step.
@@ -55,12 +57,25 @@ function addStart(state: ParserState): void {
 
   const who = object ?? subject;
   if (!who) {
+    if (clause.words.some(mayNameServer)) return;
     // "At startup" names no server, and all start by default.
-    if (!clause.words.some(mayNameServer)) state.consume();
+    if (findBorrowing(state) === "several") state.add({ says: "start", who: allServers });
+    else state.consume();
   } else if (who.any === undefined) {
-    state.add({ says: "start", who, isFurther: means(clause.opener, "sequel"), ...(when && { when }) });
+    const isFurther = means(clause.opener, "sequel");
+    const borrowing = object ? undefined : findDoubtfulBorrowing(state);
+    state.add({ says: "start", who, isFurther, borrowing, when });
   } else if (!object && hasNumbersAfterVerb(state)) state.refuse();
   else state.add({ says: "count", count: who.any });
+}
+
+/** Only some servers can start "first" or "join". "…and starts" belongs to its subject. */
+function findDoubtfulBorrowing(state: ParserState): Borrowing | undefined {
+  const { clause, currentWord } = state;
+  if (means(currentWord, "join") || clause.words.some((word) => hasKind(word, ["first", "last"]))) return undefined;
+  const borrowing = findBorrowing(state);
+  const staysWithSubject = clause.opener?.text !== "," || means(currentWord, "singularVerb");
+  return borrowing === "unsaid" && staysWithSubject ? undefined : borrowing;
 }
 
 function mayNameServer(word: Token): boolean {
@@ -83,6 +98,7 @@ function hasNumbersAfterVerb(state: ParserState): boolean {
 
 /** Handles "one after another" and "in the order". */
 export function readStartOrder(state: ParserState): void {
+  dropContradictedSubject(state);
   const { subject } = state;
   if (isDescending(state.words)) {
     state.refuse();
@@ -96,7 +112,7 @@ export function readStartOrder(state: ParserState): void {
   if (subject && subject.sids.length > 1) {
     const last = state.facts.at(-1);
     if (last?.says === "start" && last.who === subject) state.facts.pop();
-    state.add({ says: "start", who: subject, inOrder: true });
+    state.add({ says: "start", who: subject, inOrder: true, borrowing: findDoubtfulBorrowing(state) });
   } else readListAfterOrder(state);
   state.hasPredicate = true;
 }
@@ -114,8 +130,6 @@ function readListAfterOrder(state: ParserState): void {
     state.add({ says: "start", who: allServers, inOrder: true });
   }
 }
-
-const allServers: ServerReference = { sids: [], roleOrPronoun: "all" };
 
 /** The tokenizer does not know these phrases, so one may span several tokens. */
 const descendingPhrase = /descending|reverse|highest|largest|biggest|最大|大到小|高到低|[倒逆]序/;
