@@ -1,20 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { InputError } from "../../../src/core/errors/input-error.ts";
-import { readDescription } from "../../../src/core/importers/read-scenario-text.ts";
-import { findNotice } from "../../../src/core/scenario/model/import-notice.ts";
 import { sampleRuns } from "../../support/tiers.ts";
-
-/** Returns undefined if the text is refused. */
-async function flagsOf(text: string): Promise<string | undefined> {
-  try {
-    const { notices } = await readDescription(text, "f");
-    return findNotice(notices, "read-as")?.args.slice(1).join(" ");
-  } catch (error) {
-    if (error instanceof InputError) return undefined;
-    throw error;
-  }
-}
+import { read } from "../scenario/helpers.ts";
+import { flagsOf } from "./helpers.ts";
 
 const english = {
   marks: [", ", ". "],
@@ -137,4 +125,13 @@ test.each([
   "3号是leader，3号宕机，5号宕机。后来同时恢复。",
 ])("a clause is refused if it may mean other servers than those before it: %s", async (text) => {
   expect(await flagsOf(`Five servers. ${text}`)).toBeUndefined();
+});
+
+test.each([
+  ["五台服务器", "，", "。", "1号的zxid是5，2号的zxid是6，3号的zxid是7"],
+  ["3台服务器", "，", "。", "1号的zxid是5，2号的zxid是6，3号的zxid是7，同时启动"],
+  ["Five servers", ", ", ". ", "S1 has zxid 5, S2 has zxid 6, S3 has zxid 7"],
+  ["Five servers", ", ", ". ", "S1 (1, 5), S2 (2, 6), S3 (3, 7)"],
+])("%j before a list is the size of the ensemble, also before %j", async (size, comma, fullStop, list) => {
+  expect(await read(size + comma + list, "f")).toEqual(await read(size + fullStop + list, "f"));
 });
