@@ -103,7 +103,8 @@ function listFlagsFor(fact: Fact): EventWord["flag"][] {
   // "Five servers start" gives only their number, because they start by default.
   if (fact.says === "count" || fact.says === "members" || fact.says === "start") return ["start"];
   if (fact.says === "absent") return ["start", "fail"];
-  if (fact.says === "split") return ["partition"];
+  // As in "the link between S1 and S3 fails".
+  if (fact.says === "split") return fact.link ? ["partition", "fail"] : ["partition"];
   if (fact.says === "heal") return ["heal"];
   if (fact.says !== "event") return [];
   return fact.event === "restart" ? ["restart", "start"] : [fact.event];

@@ -56,11 +56,12 @@ export type Fact = FactPosition &
     | { readonly says: "up"; readonly who: ServerReference }
     /** "S2 has newer data", without zxids. `isEqual` is true for "the same data". */
     | { readonly says: "data"; readonly isEqual?: boolean }
-    /** If only one side is given, the other servers form the second. `isLink`: only one link is cut. */
+    /** If only one side is given, the other servers form the second. */
     | {
         readonly says: "split";
         readonly sides: readonly (readonly number[])[];
-        readonly isLink?: true;
+        /** In place of `sides`: only the links between these two are cut. */
+        readonly link?: readonly [ServerReference, ServerReference];
         /** As in "cannot reach a majority", which is not a partition while too few servers have started. */
         readonly mayLackVotes?: true;
         readonly who?: ServerReference;

@@ -1,24 +1,46 @@
 import { dropContradictedSubject } from "./borrowed-subject.ts";
+import { addLink, isAboutLink, readLinkBetween, readLinkOfPair } from "./links.ts";
 import { refersTo, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { means } from "./senses.ts";
+import { isSpecific } from "./subject.ts";
+import { hasKind } from "./tokenize.ts";
 
-/** As in `S3 is cut off from S1 and S2`. */
+/** As in `S3 is cut off` and `S3 is cut off from S1 and S2`. */
 export function readDisconnection(state: ParserState): void {
   dropContradictedSubject(state);
   const { subject } = state;
-  const isOneLink = means(state.currentWord, "reach");
-  state.skipInClause(["from", "fill", "and"]);
-  const from = state.takeServers();
-  if (!from && state.unread[0]?.kind === "others") state.skipWord();
-  const mayLackVotes = isOneLink && means(state.unread[0], "quorum");
-  const split = { says: "split", ...(mayLackVotes && { mayLackVotes }) } as const;
+  if (state.isNegated || !subject || !isSpecific(subject)) {
+    state.refuse();
+    return;
+  }
+  const otherSide = takeOtherSide(state, subject);
+  if (otherSide?.any !== undefined) state.refuse();
+  // "The link to S3 is cut off" cuts off S3.
+  else if (subject.sids.length > 1 && isAboutLink(state)) readLinkBetween(state);
+  else if (otherSide && otherSide.roleOrPronoun !== "others") addLink(state, [subject, otherSide]);
+  else if (otherSide || !readLinkOfPair(state)) addIsolation(state, subject);
+}
 
-  if (state.isNegated || !subject) state.refuse();
-  else if (!from && refersTo(subject, ["it", "leader"])) state.addPredicate({ ...split, sides: [[]], who: subject });
-  else if (subject.sids.length === 0 || from?.sids.length === 0) state.refuse();
-  else if (!from) state.addPredicate({ ...split, sides: [subject.sids] });
-  else state.addPredicate({ ...split, sides: [subject.sids, from.sids], ...(isOneLink && { isLink: true }) });
+function takeOtherSide(state: ParserState, subject: ServerReference): ServerReference | undefined {
+  state.skipInClause(["from", "fill", "and"]);
+  const [word, following] = state.unread;
+  // "It loses contact with the leader" may be a general rule, and in `1号断网leader宕机` the leader has its own verb.
+  const endsClause = following === undefined || hasKind(following, ["sign", "joint", "and", "time"]);
+  const isLeader = word?.kind === "leader" && subject.sids.length > 0 && endsClause;
+  if (word?.kind !== "others" && !isLeader) return state.takeServers();
+  state.skipWord();
+  return { sids: [], roleOrPronoun: isLeader ? "leader" : "others" };
+}
+
+function addIsolation(state: ParserState, subject: ServerReference): void {
+  const mayLackVotes = means(state.currentWord, "reach") && means(state.unread[0], "quorum");
+  const split = { says: "split", ...(mayLackVotes && { mayLackVotes }) } as const;
+  // It is unclear which link "S3 loses contact with a follower" cuts.
+  const losesOneFollower = state.unread[0]?.kind === "follower" && means(state.lastRead, "article");
+  if (losesOneFollower) state.refuse();
+  else if (refersTo(subject, ["it", "leader"])) state.addPredicate({ ...split, sides: [[]], who: subject });
+  else state.addPredicate({ ...split, sides: [subject.sids] });
 }
 
 const maxSides = 10;

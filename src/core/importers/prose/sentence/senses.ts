@@ -7,6 +7,8 @@ const senses = {
   also: /^(?:again|too|also|as well|也)$/,
   after: /^(?:after|once|[之以]?[后後])$/,
   article: /^an?$/,
+  /** As in "the network on S1". */
+  attaches: /^(?:of|on|with)$/,
   /** Begins a clause that may repeat what is known: "after it crashes". */
   backReference: /^(?:after|once|when|since|because|if)$/,
   /** Ends such a clause: `宕机后`. */
@@ -15,7 +17,14 @@ const senses = {
   join: /join|加入/,
   last: /^(?:last|最晚)$/,
   later: /^later$/,
+  link: /^(?:links?|connections?|链路|连接)$/,
+  /** With two servers as its subject, it may mean that they lose each other. */
+  mutual: /^(?:断开|失去)/,
   oldLeader: /^(?:(?:old|former|previous) |ex-|[原旧前]).*(?:leader|master|primary|领导|主节点|主服务器|群首)/,
+  /** It happens to each server of its subject. */
+  oneSided: /被|断网|网线/,
+  pairs: /^[和与跟]$/,
+  place: /rack|cent|机房|机架|数据中心/,
   quorum: /^(?:majority|quorum)$/,
   /** As in "cannot reach", unlike in "is cut off". */
   reach: /reach|see|hear|talk|communicate|通信/,
@@ -26,6 +35,7 @@ const senses = {
   severalBeforeVerb: /^(?:both|同时|一起)$/,
   singularVerb: /s(?: up)?$/,
   sequel: /then|后|再|接着/,
+  with: /^[与跟]$/,
 } as const;
 
 type Sense = keyof typeof senses;

@@ -1,0 +1,62 @@
+/** Reads one broken link. Both of its ends keep running, and still reach the other servers. */
+import type { ServerReference } from "./parse-server-reference.ts";
+import type { ParserState } from "./parser-state.ts";
+import { means } from "./senses.ts";
+import { hasKind, type Token } from "./tokenize.ts";
+
+export function addLink(state: ParserState, ends: readonly [ServerReference, ServerReference]): void {
+  state.addPredicate({ says: "split", sides: [], link: ends });
+}
+
+/** In "the link between S1 and S3 fails" and "the link to the leader fails", no server fails. */
+export function isAboutLink(state: ParserState): boolean {
+  const [beforeLast, last] = listLastWordsBeforeSubject(state);
+  const isNetwork = beforeLast?.kind === "network" && !means(beforeLast, "place");
+  return means(last, "link") || (isNetwork && (last?.kind === "from" || means(last, "attaches")));
+}
+
+/** Refuses a link that does not have two named ends. */
+export function readLinkBetween(state: ParserState): void {
+  const [noun, preposition] = listLastWordsBeforeSubject(state);
+  const ends =
+    (means(noun, "link") || noun?.text === "network") && preposition?.text === "between"
+      ? toEnds(state.subject)
+      : undefined;
+  if (ends && !state.isNegated) addLink(state, ends);
+  else state.refuse();
+}
+
+/** The last two, without "the". */
+function listLastWordsBeforeSubject({ words, subject, subjectOffset }: ParserState): readonly (Token | undefined)[] {
+  const before = subject ? words.filter(({ at, text }) => at < subjectOffset && text !== "the") : [];
+  return [before.at(-2), before.at(-1)];
+}
+/**
+ * Chinese names both ends before the verb: `1号与3号无法通信`. But `1号和2号失联` cuts off two servers. Returns false
+ * if the clause is not about a link.
+ */
+export function readLinkOfPair(state: ParserState): boolean {
+  const { clause, currentWord: verb, previousWord } = state;
+  const ends = toEnds(state.subject);
+  // In `1号和2号与其他服务器断开`, both are on one side.
+  const conjunctionIndex = clause.beforeVerb.findLastIndex((word) => means(word, "pairs"));
+  const [conjunction, secondEnd] = conjunctionIndex === -1 ? [] : clause.beforeVerb.slice(conjunctionIndex);
+  const isPair = hasKind(secondEnd, ["name", "number", "letter", "leader"]);
+  const isAboutEach = clause.beforeVerb.some((word) => hasKind(word, ["all", "together"]));
+  if (!ends || !isPair || isAboutEach || means(verb, "oneSided")) return false;
+
+  if (means(conjunction, "with") || means(verb, "reach") || means(previousWord, "link")) addLink(state, ends);
+  else if (means(verb, "mutual") || state.subject?.roleOrPronoun === "leader") state.refuse();
+  else return false;
+  return true;
+}
+
+/** Returns undefined unless the reference is to exactly two servers. */
+function toEnds(reference: ServerReference | undefined): [ServerReference, ServerReference] | undefined {
+  const { sids = [], roleOrPronoun } = reference ?? {};
+  const ends: ServerReference[] = sids.map((sid) => ({ sids: [sid] }));
+  if (roleOrPronoun === "leader" || roleOrPronoun === "it") ends.push({ sids: [], roleOrPronoun });
+  else if (roleOrPronoun) return undefined;
+  const [first, second, third] = ends;
+  return first && second && !third ? [first, second] : undefined;
+}
