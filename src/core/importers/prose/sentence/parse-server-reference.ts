@@ -1,6 +1,6 @@
 import { hasKind, hasText, type Token } from "./tokenize.ts";
 
-export type Position = "first" | "last" | "other";
+export type Position = "first" | "last" | "other" | "that";
 
 /** A phrase that refers to servers, such as "S1 and S2", "the leader", "it" or "two servers". */
 export interface ServerReference {

@@ -1,4 +1,4 @@
-import { dropContradictedSubject } from "./borrowed-subject.ts";
+import { dropContradictedSubject, findBorrowing } from "./borrowed-subject.ts";
 import { addLink, isAboutLink, readLinkBetween, readLinkOfPair } from "./links.ts";
 import { refersTo, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
@@ -38,7 +38,9 @@ function addIsolation(state: ParserState, subject: ServerReference): void {
   const split = { says: "split", ...(mayLackVotes && { mayLackVotes }) } as const;
   // It is unclear which link "S3 loses contact with a follower" cuts.
   const losesOneFollower = state.unread[0]?.kind === "follower" && means(state.lastRead, "article");
-  if (losesOneFollower) state.refuse();
+  // In `3号是leader，半数follower被隔离`, the subject is still S3.
+  const isAboutShare = findBorrowing(state) !== undefined && means(state.clause.words[0], "share");
+  if (losesOneFollower || isAboutShare) state.refuse();
   else if (refersTo(subject, ["it", "leader"])) state.addPredicate({ ...split, sides: [[]], who: subject });
   else state.addPredicate({ ...split, sides: [subject.sids] });
 }

@@ -30,9 +30,12 @@ const senses = {
   reach: /reach|see|hear|talk|communicate|通信/,
   /** 都 may mean only the servers that were just named, unlike 全部. */
   thoseNamed: /^[都均]$/,
+  supposes: /^(?:suppose|assume|consider|imagine|say|given)$/,
   them: /^(?:them|它们)$/,
   severalAfterVerb: /^together$/,
   severalBeforeVerb: /^(?:both|同时|一起)$/,
+  /** Picks servers without naming them: "half of the followers", "the largest". */
+  share: /^(?:half|majority|quorum|(?:larg|bigg|high|new)est|半数|过半|多数)/,
   singularVerb: /s(?: up)?$/,
   sequel: /then|后|再|接着/,
   with: /^[与跟]$/,

@@ -79,7 +79,7 @@ function findDoubtfulBorrowing(state: ParserState): Borrowing | undefined {
 }
 
 function mayNameServer(word: Token): boolean {
-  return hasKind(word, ["unit", "word"]) || means(word, "article");
+  return hasKind(word, ["unit", "word"]) || means(word, "article") || means(word, "share");
 }
 
 function findStartTime(state: ParserState): StartTime | undefined {

@@ -1,6 +1,7 @@
 /** An event that names no server is about the one that was named last. Other words may say more, or contradict that. */
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { ParserState, ServerEventKind } from "./parser-state.ts";
+import { means } from "./senses.ts";
 import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
 
 const nounKinds: readonly TokenKind[] = ["kind", "follower", "others", "all"];
@@ -16,7 +17,8 @@ export function describeUnnamedServers(
   const before = words.slice(0, currentToken).findLast(({ kind }) => kind !== "fill");
   const object = words.slice(currentToken + 1).find(({ kind }) => kind !== "fill");
   const startsClause = currentToken === 0 || hasKind(words[currentToken - 1], ["joint", "and", "sign"]);
-  if (isJoinedNumbers(before) || (startsClause && isJoinedNumbers(object))) return { ...who, describedAs: "unknown" };
+  const hasUnreadObject = startsClause && (isJoinedNumbers(object) || means(object, "share"));
+  if (isJoinedNumbers(before) || hasUnreadObject) return { ...who, describedAs: "unknown" };
   // "Restart the servers" does mean those that have just crashed.
   const mayMeanOthers = event !== "restart" || hasText(words[currentToken + 1], /^an?$/);
   if (startsClause && mayMeanOthers && hasKind(object, nounKinds)) return describeObject(state, who);
