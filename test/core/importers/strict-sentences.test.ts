@@ -7,24 +7,20 @@ import { sampleEach } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 test.each([
-  ["配置了三台服务器，但3号一直没启动，只启动了1号和2号，谁是leader？", "只启动了1号和2号", "--servers 3 --start 1+2"],
+  ["配置了三台服务器。3号一直没启动。只启动了1号和2号，谁是leader？", "只启动了1号和2号", "--servers 3 --start 1+2"],
   [
     "Three servers. Server 1 starts with zxid 9. Then server 2 starts with zxid 5. Who is the leader?",
     "Server 1 starts with zxid 9",
     "--servers 3",
   ],
-  ["三台服务器，1号和2号先启动，zxid都是5；3号后启动，zxid是9。谁是leader？", "zxid都是5", "--servers 3 --start 1+2,3"],
+  ["三台服务器。1号和2号先启动，zxid都是5；3号后启动，zxid是9。谁是leader？", "zxid都是5", "--servers 3"],
   [
     "Five servers, S3 is the leader. Before S3 crashes, S5 crashes and recovers. Who is elected?",
     "Before S3 crashes",
     "--servers 5 --leader 3",
   ],
-  [
-    "In a five-node ensemble led by node 3, every node except 1 and 2 crashes. Is there a leader?",
-    "except 1 and 2",
-    "--servers 5 --leader 3",
-  ],
-  ["一共5台服务器，除了4号和5号，其余都启动了，谁是leader？", "除了4号和5号", "--servers 5"],
+  ["Five nodes. Node 3 leads, and every node except 1 and 2 crashes.", "except 1 and 2", "--servers 5"],
+  ["一共5台服务器。除了4号和5号，其余都启动了，谁是leader？", "除了4号和5号", "--servers 5"],
   ["三台服务器，2号是leader。2号没有宕机，宕机的是1号。现在谁是leader？", "2号没有宕机", "--servers 3 --leader 2"],
   ["Five servers, S3 leads. S1 crashes. S2 explodes. S4 crashes.", "S2 explodes", "--servers 5 --leader 3 --fail 1"],
   ["Five servers, S3 leads. S1 crashes. Start it. S4 crashes.", "Start it", "--servers 5 --leader 3 --fail 1"],
@@ -38,12 +34,24 @@ test.each([
     "S3 explodes",
     "--servers 3 --zxid 8,9,9 --leader 3 --fail 2",
   ],
+  ["sid,zxid\n1,8\n2,9\n3,9\nS4 crashes twice.", "S4 crashes twice", "--servers 3 --zxid 8,9,9"],
 ])("the error quotes the part that is not understood, and shows the flags for the text before it: %s", async (stdin, part, flags) => {
   const { code, out, err } = await run(["simulate", "-"], { stdin });
   expect({ code, out }).toEqual({ code: 2, out: "" });
   expect(err).toContain(part);
   expect(err).toContain(`Understood so far: zk-elect simulate ${flags}\n`);
   expect((await run(["simulate", ...flags.split(" ")])).err).not.toMatch(/^zk-elect: (?!note)/m);
+});
+
+test.each([
+  "3 voters and 2 observers",
+  "3台服务器，2台观察者。",
+  "S1 starts. S2 starts. There are 3 voters and 2 observers.",
+  "Five servers, S3 is the leader, S3 crashes, twice.",
+])("no flag comes from the sentence that is refused: %s", async (stdin) => {
+  const { code, err } = await run(["simulate", "-"], { stdin });
+  expect(code).toBe(2);
+  expect(err).toContain(`looks like this: zk-elect ${flagExample}`);
 });
 
 test("the error shows an example instead, if no flags give the table", async () => {

@@ -81,12 +81,8 @@ test.each([
     "If 2 fail, who is next?",
     "5 --zxid 8,8,8,7,7 --leader 3",
   ],
-  [
-    "Six servers in two data centers. Server 6 is the leader. The link between them fails.",
-    "Six servers in two data centers.",
-    "6",
-  ],
-  ["三台服务器的权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3", "3"],
+  ["Six servers. Server 6 is the leader. The link between them fails.", "The link between them", "6 --leader 6"],
+  ["三台服务器。权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3", "3"],
 ])("a question that is understood in part is quoted, with the flags for that part: %s", async (text, part, flags) => {
   const [problem] = await problemsOf(text, "f");
   expect(problem).toContain(part);

@@ -41,18 +41,28 @@ export function applySentences(list: Description, written: Prose): Description {
   let description: Description = { ...list, notices: names.addNotices(list.notices) };
   description = dropLooseMarks(description, listFirstCrashes(facts, list));
   description = overruleNotes(description, sentences, facts);
-  description = addMentionedServers(description, facts);
-  const prose = { ...written, sentences, formatUnderstood: () => formatUnderstood(description, sentences) };
+  const listed = description;
+  description = addMentionedServers(listed, facts);
+  const prose: Prose = { ...written, sentences, formatUnderstood: (at) => formatUnderstood(listed, sentences, at) };
   const { flags, used } = toFlags(facts, prose, description);
   const serverCount = findKnownServers(description).sids.length;
   const notices = addSkippedSentences(description.notices, prose, { used, serverCount });
   return addSentenceFlags({ ...description, notices }, flags);
 }
 
-/** The flags for the list, and for the sentences before the first one that is in doubt. */
-export function formatUnderstood(list: Description, sentences: readonly Sentence[]): string | undefined {
-  const flags = findUnderstoodFlags(sentences, findKnownServers(list));
-  return formatFlags(flags && describeAsFlags(addSentenceFlags(list, flags)));
+/** The flags for the list, and for the sentences before the refused one. */
+export function formatUnderstood(
+  list: Description,
+  sentences: readonly Sentence[],
+  refusedAt: number,
+): string | undefined {
+  const before = sentences.filter(({ at, text }) => at + text.length <= refusedAt);
+  const servers = addMentionedServers(
+    list,
+    before.flatMap(({ parsed }) => parsed.facts),
+  );
+  const flags = findUnderstoodFlags(sentences, refusedAt, findKnownServers(servers));
+  return formatFlags(flags && describeAsFlags(addSentenceFlags(servers, flags)));
 }
 
 function addSentenceFlags(list: Description, flags: ScenarioFlags): Description {

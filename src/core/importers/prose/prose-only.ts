@@ -39,7 +39,8 @@ export function readProseOnly(text: string, file: string): Description {
   const read = parts.filter((part) => part.text.length <= maxSentenceLength).map(readSentence);
   const sentences = settleBorrowedServers(dropOutcomes(read));
   const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
-  const prose = { sentences, text: plain, file, formatUnderstood: () => formatFlags(findUnderstoodFlags(sentences)) };
+  const formatUnderstood = (refusedAt: number) => formatFlags(findUnderstoodFlags(sentences, refusedAt));
+  const prose = { sentences, text: plain, file, formatUnderstood };
   const tooLong = parts.find((part) => part.text.length > maxSentenceLength);
   if (tooLong && (conversion || isSentence(tooLong.text.slice(0, maxSentenceLength))))
     throw notUnderstoodError(tooLong, prose);

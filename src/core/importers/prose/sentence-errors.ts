@@ -67,7 +67,7 @@ export function findStartAfterCrash(
 
 export function notUnderstoodError(part: TextFragment, { text, file, formatUnderstood }: Prose): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
-  return new InputError([{ file, ...position, fault: sentenceFault(part.text, formatUnderstood?.()) }]);
+  return new InputError([{ file, ...position, fault: sentenceFault(part.text, formatUnderstood?.(part.at)) }]);
 }
 
 /** Returns the number of servers in a range such as "servers 1 to 150", if it is above the limit. */
@@ -86,24 +86,24 @@ export function sentenceFault(text: string, understood?: string): ErrorCode {
 export function locateFact(fact: Fact, { sentences, text, file }: Prose) {
   const sentence = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? { text: "", at: 0 };
   const place = { file, ...positionAt(text, sentence.at + sentence.text.search(/\S/)) };
-  return { place, quoted: quote(sentence.text.trim()) };
+  return { place, at: sentence.at, quoted: quote(sentence.text.trim()) };
 }
 
 /** Refuses "Failed: 3", if `fact` is such an event. */
 export function rejectBareNumber(fact: Fact | undefined, prose: Prose): void {
   if (fact?.says !== "event" || !fact.who.mayBeSid || fact.who.any === undefined) return;
-  const { place, quoted } = locateFact(fact, prose);
-  throw new InputError([{ ...place, fault: ["countOrSid", quoted, fact.who.any, prose.formatUnderstood?.()] }]);
+  const { place, at, quoted } = locateFact(fact, prose);
+  throw new InputError([{ ...place, fault: ["countOrSid", quoted, fact.who.any, prose.formatUnderstood?.(at)] }]);
 }
 
 /** Refuses "two servers crash", and "the leader crashes" without a known leader. */
 export function rejectIncomplete(fact: Fact | undefined, hasLeader: boolean, prose: Prose): void {
   if (fact?.says !== "event") return;
-  const { place, quoted } = locateFact(fact, prose);
+  const { place, at, quoted } = locateFact(fact, prose);
   if (fact.who.roleOrPronoun === "leader" && !hasLeader)
-    throw new InputError([{ ...place, fault: ["leaderUnsaid", prose.formatUnderstood?.()] }]);
+    throw new InputError([{ ...place, fault: ["leaderUnsaid", prose.formatUnderstood?.(at)] }]);
   if (fact.who.any !== undefined)
-    throw new InputError([{ ...place, fault: ["whichUnsaid", quoted, prose.formatUnderstood?.()] }]);
+    throw new InputError([{ ...place, fault: ["whichUnsaid", quoted, prose.formatUnderstood?.(at)] }]);
 }
 
 export function rejectTooManyServers(sentences: readonly Sentence[], unused: readonly Fact[], file: string): void {

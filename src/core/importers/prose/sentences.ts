@@ -21,8 +21,8 @@ export interface Prose {
   readonly sentences: readonly Sentence[];
   readonly text: string;
   readonly file: string;
-  /** For an error: the flags for the part of the input that is understood. */
-  readonly formatUnderstood?: () => string | undefined;
+  /** For an error at the offset `refusedAt`: the flags for the sentences before it. */
+  readonly formatUnderstood?: (refusedAt: number) => string | undefined;
 }
 
 /** The dot of a list number such as "1." does not end a sentence. */

@@ -13,47 +13,61 @@ import type { Fact } from "./sentence/parser-state.ts";
 import type { Sentence } from "./sentences.ts";
 import { factsToFlags, type KnownServers } from "./to-flags.ts";
 
-/** Stops before the first clause that is in doubt, because its facts may be misread, and later ones depend on it. */
-export function findUnderstoodFlags(sentences: readonly Sentence[], known?: KnownServers): ScenarioFlags | undefined {
-  let facts = listFactsBeforeDoubt(sentences);
-  if (!known && !facts.some(givesSize)) facts = [...findSize(sentences), ...facts];
+/**
+ * Takes only the whole sentences before the offset `refusedAt`, and stops at one that is in doubt. Any of its facts may
+ * be misread, and later ones depend on it.
+ */
+export function findUnderstoodFlags(
+  sentences: readonly Sentence[],
+  refusedAt: number,
+  known?: KnownServers,
+): ScenarioFlags | undefined {
+  const doubtful = findDoubtful(sentences, refusedAt);
+  const clear = sentences.filter((sentence) => !doubtful.has(sentence));
+  const size = known ? [] : findSize(listFacts(clear), listFacts([...doubtful]));
+  if (!size) return undefined;
+
+  const [firstDoubtful] = doubtful;
+  let understood = firstDoubtful ? sentences.slice(0, sentences.indexOf(firstDoubtful)) : sentences;
   for (;;) {
-    const { flags, unused = [] } = factsToFlags([], facts, known) ?? {};
+    const facts = listFacts(understood);
+    const { flags, unused = [] } = factsToFlags([], facts.some(givesSize) ? facts : [...size, ...facts], known) ?? {};
     if (unused.length === 0) return flags;
-    facts = facts.slice(0, Math.min(...unused.map((fact) => facts.indexOf(fact))));
+    const misfit = understood.findIndex(({ parsed }) => parsed.facts.some((fact) => unused.includes(fact)));
+    if (misfit === -1) return undefined;
+    understood = understood.slice(0, misfit);
   }
 }
 
 const givesSize = ({ says }: Fact) => says === "count" || says === "members";
 
-/** The beginning of a text may name only some of the servers. */
-function findSize(sentences: readonly Sentence[]): Fact[] {
-  const facts = sentences.flatMap(({ parsed }) => parsed.facts);
-  const given = facts.find(givesSize);
+const listFacts = (sentences: readonly Sentence[]) => sentences.flatMap(({ parsed }) => parsed.facts);
+
+/** The beginning of a text may name only some of the servers. Returns undefined if the size itself is in doubt. */
+function findSize(clear: readonly Fact[], doubtful: readonly Fact[]): Fact[] | undefined {
+  const given = clear.find(givesSize);
   if (given) return [given];
-  const count = maxOf(facts.flatMap((fact) => (fact.says === "start" ? fact.who.sids : [])));
+  if (doubtful.some(givesSize)) return undefined;
+  const count = maxOf(clear.flatMap((fact) => (fact.says === "start" ? fact.who.sids : [])));
   return count > 1 ? [{ says: "count", count, at: 0, end: 0 }] : [];
 }
 
-function listFactsBeforeDoubt(sentences: readonly Sentence[]): readonly Fact[] {
-  const facts: Fact[] = [];
-  for (const { text, parsed } of sentences) {
-    const isUnknownEvent = parsed.isUnknownSentence || parsed.hasUnreadEvent;
-    if (isUnknownEvent && facts.length > 0) return facts;
-    const hasCrash = [...facts, ...parsed.facts].some((fact) => fact.says === "event" && fact.event === "fail");
-    const doubts = [
-      ...[...parsed.unparsedWords, ...(hasCrash ? parsed.skippedStarts : [])].map(({ word }) => word.at),
-      ...parsed.facts.filter(({ says }) => says === "unsupported").map(({ at }) => at),
-    ];
-    if (doubts.length === 0) {
-      facts.push(...parsed.facts);
-      continue;
-    }
-    const clause = text.lastIndexOf(",", Math.min(...doubts)) + 1;
-    // The count of an earlier clause is recorded only when the next verb or subject has been read.
-    return [...facts, ...parsed.facts.filter(({ says, end }) => (says === "count" ? clause > 0 : end < clause))];
+function findDoubtful(sentences: readonly Sentence[], refusedAt: number): ReadonlySet<Sentence> {
+  const refused = sentences.find(({ at, text }) => at + text.length > refusedAt);
+  const doubtful = new Set<Sentence>();
+  let hasFacts = false;
+  let hasCrash = false;
+  for (const sentence of sentences) {
+    const { facts, unparsedWords, skippedStarts, isUnknownSentence, hasUnreadEvent } = sentence.parsed;
+    hasCrash ||= facts.some((fact) => fact.says === "event" && fact.event === "fail");
+    // Before the first fact, an unknown sentence is a title.
+    const isUnknownEvent = hasFacts && (isUnknownSentence || hasUnreadEvent);
+    const hasUnreadWords = unparsedWords.length > 0 || (hasCrash && skippedStarts.length > 0);
+    const isUnsupported = facts.some(({ says }) => says === "unsupported");
+    if (sentence === refused || isUnknownEvent || hasUnreadWords || isUnsupported) doubtful.add(sentence);
+    hasFacts ||= facts.length > 0;
   }
-  return facts;
+  return doubtful;
 }
 
 /** Returns undefined unless flags alone give the same run, as they do not for a table with weights. */
