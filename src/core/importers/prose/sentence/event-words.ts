@@ -51,8 +51,26 @@ export function findEventWords(text: string, state: ParserState): EventWord[] {
 }
 
 export function findUnreadEvents(text: string): EventWord[] {
-  const lower = text.toLowerCase();
+  const lower = blankOutDenials(text).toLowerCase();
   return unreadEvents.map(({ flag, pattern }) => ({ flag, at: lower.search(pattern) })).filter(({ at }) => at !== -1);
+}
+
+const clausePattern = /(?:(?!\b(?:and|but|then|until|before|after)\b|但|然后|[之以]?后)[^,;:])+/gi;
+/** Ends the words before an event that does not happen: "there are no new", `没有任何`. */
+const denialBefore =
+  /(?:\b(?:no|nobody|nothing|never|not)|n't)(?: (?:new|more|further|other|any|data|is|are|was|were))* $|(?:没有?|无|不再?)(?:任何|新的?|数据|发生|进行)*$/;
+const idleClients = /^(?:clients? (?:do(?:es)?(?: not|n't)|never) |客户端(?:没有?|不再?))(?:writ|写)/;
+
+/** Replaces a clause such as "there are no writes" with spaces, so the other words keep their offsets. */
+export function blankOutDenials(text: string): string {
+  return text.replace(clausePattern, (clause) => {
+    const lower = clause.toLowerCase();
+    const isDenied = unreadEvents.some(({ pattern }) => {
+      const at = lower.search(pattern);
+      return at !== -1 && (denialBefore.test(lower.slice(0, at)) || idleClients.test(lower.slice(at)));
+    });
+    return isDenied ? " ".repeat(clause.length) : clause;
+  });
 }
 
 /** As in "no server crashes". */

@@ -1,4 +1,4 @@
-import { type EventWord, findEventWords } from "./event-words.ts";
+import { blankOutDenials, type EventWord, findEventWords } from "./event-words.ts";
 import { readEvent, readLoss, readStillUp } from "./events.ts";
 import {
   findSkippedStarts,
@@ -73,7 +73,7 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
     unparsedWords: findUnparsedWords(text, { words, consumed, actions, claims, facts }),
     skippedStarts: findSkippedStarts({ words, actions }),
     hasUnknownNumbers,
-    mayTellUnknownEvent: mayTellUnknownEvent(text, words),
+    mayTellUnknownEvent: mayTellUnknownEvent(blankOutDenials(text), words),
     eventWords: findEventWords(text, state),
     namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),
     mentionsVoting: words.some(isAboutVoting),
