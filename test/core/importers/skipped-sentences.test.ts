@@ -108,9 +108,9 @@ test.each([
 test.each([
   [`${led} S2 crashes and a client writes a value.`, "and a client writes a value."],
   [`${led} Stop S1 and kill a follower.`, "and kill a follower."],
-  ["5台服务器，3号是leader，客户端写入一条数据，然后3号宕机。", "客户端写入一条数据,"],
-  ["三台服务器的 zxid 分别是 6、5、20。机房断电后，三台同时启动。", "机房断电后,"],
-  [`${table}机房断电后，三台同时启动。`, "机房断电后,"],
+  ["5台服务器，3号是leader，客户端写入一条数据，然后3号宕机。", "客户端写入一条数据，"],
+  ["三台服务器的 zxid 分别是 6、5、20。机房断电后，三台同时启动。", "机房断电后，"],
+  [`${table}机房断电后，三台同时启动。`, "机房断电后，"],
 ])("the note does not quote the clauses that added steps: %s", async (text, clause) => {
   expect(await notesOn(text)).toEqual([expect.stringContaining(`for "${clause}";`)]);
 });
@@ -150,6 +150,26 @@ test("in an article, the note quotes three sentences, those with events first, a
   expect(await notesOn(article.replace("It is a nice day", "The sun shines"))).toEqual([
     'zk-elect: note: no step was added for "Servers may crash.", "Clients write data.", "A server is added." and 2 more; to simulate such events, use --fail, --write, --members and --partition',
   ]);
+});
+
+test.each([
+  ["五台服务器，3号是leader。", "今天天气很好！", "如果网络分区，少数派无法选举。"],
+  ["五台服务器……３号是leader。", "客户端写入数据（两条）。", "如果Ｌｅａｄｅｒ宕机，其他服务器会重新投票。"],
+  [table, "If the leader fails, the others vote.", "写入数据"],
+])("the note quotes sentences as they are written, and in their order: %j, %j, %j", async (text, first, second) => {
+  expect(await notesOn(`${text}\n${first}\n${second}`)).toEqual([
+    expect.stringContaining(`for "${first}" and "${second}";`),
+  ]);
+});
+
+test("an error quotes a sentence as it is written", async () => {
+  expect(await problemsOf("五台服务器。３号着火了，谁当选？", "f")).toEqual([
+    expect.stringContaining('"３号着火了，谁当选？" is not understood'),
+  ]);
+});
+
+test("the note hides a secret in full-width characters", async () => {
+  expect(await notesOn(`${led} A client writes password＝hush.`)).toEqual([expect.not.stringContaining("hush")]);
 });
 
 test("the note quotes a repeated sentence once", async () => {

@@ -5,6 +5,7 @@ import { flagsToArgv } from "../../scenario/flags/to-flags.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { mergeNotices } from "../../scenario/model/import-notice.ts";
 import { positionAt } from "../../text/line-and-column.ts";
+import { createQuoter } from "./as-written.ts";
 import { settleBorrowedServers } from "./borrowed-servers.ts";
 import { isSentence } from "./is-sentence.ts";
 import {
@@ -40,7 +41,7 @@ export function readProseOnly(text: string, file: string): Description {
   const sentences = settleBorrowedServers(dropOutcomes(read));
   const conversion = factsToFlags(sentences, collectFacts(sentences, plain, file));
   const formatUnderstood = (refusedAt: number) => formatFlags(findUnderstoodFlags(sentences, refusedAt));
-  const prose = { sentences, text: plain, file, formatUnderstood };
+  const prose = { sentences, text: plain, file, asWritten: createQuoter(text), formatUnderstood };
   const tooLong = parts.find((part) => part.text.length > maxSentenceLength);
   if (tooLong && (conversion || isSentence(tooLong.text.slice(0, maxSentenceLength))))
     throw notUnderstoodError(tooLong, prose);

@@ -65,9 +65,11 @@ export function findStartAfterCrash(
   return undefined;
 }
 
-export function notUnderstoodError(part: TextFragment, { text, file, formatUnderstood }: Prose): InputError {
+export function notUnderstoodError(part: TextFragment, { text, file, asWritten, formatUnderstood }: Prose): InputError {
   const position = positionAt(text, part.at + part.text.search(/\S/));
-  return new InputError([{ file, ...position, fault: sentenceFault(part.text, formatUnderstood?.(part.at)) }]);
+  return new InputError([
+    { file, ...position, fault: sentenceFault(part.text, formatUnderstood?.(part.at), asWritten(part)) },
+  ]);
 }
 
 /** Returns the number of servers in a range such as "servers 1 to 150", if it is above the limit. */
@@ -75,18 +77,18 @@ export function countLongRange(text: string): number | undefined {
   return countServerRanges(tokenize(toSimplifiedChinese(text))).find((count) => count > maxProseServers);
 }
 
-export function sentenceFault(text: string, understood?: string): ErrorCode {
+export function sentenceFault(text: string, understood?: string, written = text.trim()): ErrorCode {
   if (text.length > maxSentenceLength) return ["longSentence", maxSentenceLength];
   const count = countLongRange(text);
   if (count !== undefined) return ["tooManyInSentences", maxProseServers, count];
-  return ["unclearSentence", quote(text.trim()), understood];
+  return ["unclearSentence", quote(written), understood];
 }
 
 /** Finds the sentence that states a fact. */
-export function locateFact(fact: Fact, { sentences, text, file }: Prose) {
+export function locateFact(fact: Fact, { sentences, text, file, asWritten }: Prose) {
   const sentence = sentences.find(({ parsed }) => parsed.facts.includes(fact)) ?? { text: "", at: 0 };
   const place = { file, ...positionAt(text, sentence.at + sentence.text.search(/\S/)) };
-  return { place, at: sentence.at, quoted: quote(sentence.text.trim()) };
+  return { place, at: sentence.at, quoted: quote(asWritten(sentence)) };
 }
 
 /** Refuses "Failed: 3", if `fact` is such an event. */

@@ -21,6 +21,7 @@ export interface Prose {
   readonly sentences: readonly Sentence[];
   readonly text: string;
   readonly file: string;
+  readonly asWritten: (part: TextFragment) => string;
   /** For an error at the offset `refusedAt`: the flags for the sentences before it. */
   readonly formatUnderstood?: (refusedAt: number) => string | undefined;
 }
@@ -47,6 +48,10 @@ export function splitAtBoundaries(text: string, from: number, end: RegExp): read
     begin = to;
   }
   return [...parts, { text: text.slice(begin), at: from + begin }].filter((part) => part.text.trim() !== "");
+}
+
+export function listLines(text: string): TextFragment[] {
+  return [...text.matchAll(/(?<![^\n])[^\n]*/g)].map(({ 0: line, index }) => ({ text: line, at: index }));
 }
 
 /** Replaces the parts with spaces, so the remaining text keeps its offsets. */

@@ -12,6 +12,7 @@ import type { Fact } from "./sentence/parser-state.ts";
 import { fragmentToQuote } from "./sentence-errors.ts";
 import {
   blankOut,
+  listLines,
   maxSentenceLength,
   type Prose,
   readSentence,
@@ -45,41 +46,44 @@ export function addSkippedSentences(
     const words = parsed.eventWords.map((word) => (countsAll ? { ...word, isAboutAll: true } : word));
     const skipped = words.filter((word) => !isExpressed(word) && !isImplied(word, used));
     // The other clauses of a sentence may be simulated.
-    const parts = facts.length > 0 || countsAll ? splitIntoClauses(sentence.text) : [{ text: sentence.text, at: 0 }];
-    if (skipped.length > 0) return parts.flatMap((part) => quoteEvents(part, skipped));
+    const parts = facts.length > 0 || countsAll ? splitIntoClauses(sentence) : [sentence];
+    const located = skipped.map((word) => ({ ...word, at: sentence.at + word.at }));
+    if (skipped.length > 0) return parts.flatMap((part) => quoteEvents(part, located));
     const isInStory = sentence.at > story.from && sentence.at < story.to;
-    return isInStory && facts.length === 0 && mayBeEvent(sentence) ? [{ text: sentence.text.trim(), flags: [] }] : [];
+    return isInStory && facts.length === 0 && mayBeEvent(sentence)
+      ? [{ text: sentence.text, at: sentence.at, flags: [] }]
+      : [];
   });
-  return addNotice(notices, sentences);
+  return addNotice(notices, sentences, prose);
 }
 
 /** A secret is recognized only together with its key, so it is not split. */
-function splitIntoClauses(text: string): readonly TextFragment[] {
-  return maskSecrets(text) === text ? splitAtBoundaries(text, 0, clauseEnd) : [{ text, at: 0 }];
+function splitIntoClauses({ text, at }: TextFragment): readonly TextFragment[] {
+  return maskSecrets(text) === text ? splitAtBoundaries(text, at, clauseEnd) : [{ text, at }];
 }
 
 function quoteEvents(part: TextFragment, words: readonly EventWord[]): SkippedSentence[] {
   const inside = words.filter(({ at }) => at >= part.at && at < part.at + part.text.length);
   const [first] = inside;
   if (!first) return [];
-  return [{ text: fragmentToQuote(part, first.at - part.at).text.trim(), flags: inside.map(({ flag }) => flag) }];
+  return [{ ...fragmentToQuote(part, first.at - part.at), flags: inside.map(({ flag }) => flag) }];
 }
 
 /**
  * The reader of a list ignores short lines and clauses, such as "a client writes".
  * @param text the input without the sentences that were recognized
  */
-export function noteEventsInList(list: Description, text: string): Description {
+export function noteEventsInList(list: Description, text: string, prose: Prose): Description {
   const quoted = findNotice(list.notices, "unread-fields")?.unread.map((unread) => unread.text?.normalize("NFKC"));
-  const sentences = text.split("\n").flatMap((line, index) => {
-    if (line.length > maxSentenceLength || quoted?.includes(line.trim())) return [];
+  const sentences = listLines(text).flatMap((line, index) => {
+    if (line.text.length > maxSentenceLength || quoted?.includes(line.text.trim())) return [];
     const isBesideTable = list.isTable === true && list.tableLines?.has(index + 1) === false;
     return splitIntoClauses(line).flatMap((part): SkippedSentence[] => {
       const words = isBesideTable ? readSentence(part).parsed.eventWords : findEventsInEntry(part.text);
-      return words.length > 0 ? [{ text: part.text.trim(), flags: words.map(({ flag }) => flag) }] : [];
+      return words.length > 0 ? [{ ...part, flags: words.map(({ flag }) => flag) }] : [];
     });
   });
-  return sentences.length > 0 ? { ...list, notices: addNotice(list.notices, sentences) } : list;
+  return sentences.length > 0 ? { ...list, notices: addNotice(list.notices, sentences, prose) } : list;
 }
 
 /** The list's own reader takes states such as "down", headings, and fields such as `last write: 8`. */
@@ -87,8 +91,14 @@ function findEventsInEntry(text: string): readonly EventWord[] {
   return isTableRow(text) || /[:=]/.test(text) ? [] : findUnreadEvents(toSimplifiedChinese(text));
 }
 
-function addNotice(notices: readonly ImportNotice[] | undefined, added: readonly SkippedSentence[]): ImportNotice[] {
-  const sentences = [...(findNotice(notices, "skipped-sentences")?.sentences ?? []), ...added];
+function addNotice(
+  notices: readonly ImportNotice[] | undefined,
+  added: readonly SkippedSentence[],
+  { asWritten }: Prose,
+): ImportNotice[] {
+  const earlier = findNotice(notices, "skipped-sentences")?.sentences ?? [];
+  const quoted = added.map((sentence) => ({ ...sentence, text: asWritten(sentence) }));
+  const sentences = [...earlier, ...quoted].sort((a, b) => a.at - b.at);
   return mergeNotices(notices, sentences.length > 0 ? [{ kind: "skipped-sentences", sentences }] : []);
 }
 
