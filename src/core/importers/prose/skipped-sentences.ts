@@ -54,7 +54,17 @@ export function addSkippedSentences(
       ? [{ text: sentence.text, at: sentence.at, flags: [] }]
       : [];
   });
-  return addNotice(notices, sentences, prose);
+  return mergeNotices(addNotice(notices, sentences, prose), noteDurations(prose, sentences));
+}
+
+/** No flag gives a step its length. A sentence that is quoted as skipped needs no second note. */
+function noteDurations({ sentences, asWritten }: Prose, skipped: readonly TextFragment[]): ImportNotice[] {
+  const isQuoted = (offset: number) => skipped.some(({ at, text }) => offset >= at && offset < at + text.length);
+  const durations = sentences
+    .flatMap(({ at, parsed }) => parsed.durations.map((word) => ({ text: word.text, at: at + word.at })))
+    .filter(({ at }) => !isQuoted(at))
+    .map((duration) => ({ text: asWritten(duration), at: duration.at, flags: [] }));
+  return durations.length > 0 ? [{ kind: "skipped-durations", sentences: durations }] : [];
 }
 
 /** A secret is recognized only together with its key, so it is not split. */

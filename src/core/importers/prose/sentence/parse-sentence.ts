@@ -19,6 +19,7 @@ import {
   readLeader,
   readObserver,
 } from "./roles-and-zxids.ts";
+import { means } from "./senses.ts";
 import { markLastStart, readStart, readStartOrder } from "./starts.ts";
 import {
   findReferenceAtCursor,
@@ -42,6 +43,8 @@ export interface ParsedSentence {
   readonly hasUnknownNumbers: boolean;
   readonly mayTellUnknownEvent: boolean;
   readonly eventWords: readonly EventWord[];
+  /** In their own case, unlike other tokens. */
+  readonly durations: readonly Token[];
   readonly namedSids: readonly number[];
   readonly mentionsVoting: boolean;
   readonly startsTogether: boolean;
@@ -75,6 +78,9 @@ export function parseSentence(text: string, words: readonly Token[]): ParsedSent
     hasUnknownNumbers,
     mayTellUnknownEvent: mayTellUnknownEvent(blankOutDenials(text), words),
     eventWords: findEventWords(text, state),
+    durations: words
+      .filter((word) => word.kind === "time" && means(word, "duration"))
+      .map((word) => ({ ...word, text: text.slice(word.at, word.at + word.text.length) })),
     namedSids: words.filter(isServerNameToken).map(({ value = 0 }) => value),
     mentionsVoting: words.some(isAboutVoting),
     startsTogether: words.some(({ kind }) => kind === "start") && words.some(({ kind }) => kind === "together"),

@@ -13,6 +13,8 @@ const senses = {
   backReference: /^(?:after|once|when|since|because|if)$/,
   /** Ends such a clause: `宕机后`. */
   backReferenceEnd: /^(?:[之以]?后|时)$/,
+  /** The other words of the kind "time" are versions. */
+  duration: /\D$/,
   election: /election|选举/,
   join: /join|加入/,
   last: /^(?:last|最晚)$/,
