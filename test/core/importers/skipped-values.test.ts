@@ -28,3 +28,43 @@ test.each(["en", "zh-CN"])("the step that the note shows keeps the leader throug
   const stdin = `servers: 5\nleader: 3\nsteps: [${/\{.*\}/.exec(note)}, resume: 3]`;
   expect((await run(["simulate", "-"], { stdin })).out).toContain("S3 stays the leader");
 });
+
+const markdown = "| sid | zxid |\n|--|--|\n| 1 | 0x1e |\n| 2 | 31 |\n| 3 | 29 |\n";
+const tables = [
+  markdown,
+  "sid,zxid\n1,30\n2,31\n3,29\n",
+  "| sid | 1 | 2 | 3 |\n| zxid | 30 | 31 | 29 |\n",
+  "<table><tr><th>sid<th>zxid<tr><td>1<td>30<tr><td>2<td>31<tr><td>3<td>29</table>\n",
+];
+
+test.each([
+  ["Suppose the zxid of server 3 is 33.", "--zxid"],
+  ["Who wins if S3 has epoch 2?", "--epoch"],
+  ["假设3号的zxid是33呢？", "--zxid"],
+  ["epoch分别是1、1、2。", "--epoch"],
+])("a note names a value that the table beside it lacks: %s", async (sentence, flag) => {
+  for (const text of [...tables.map((table) => table + sentence), `${sentence}\n\n${markdown}`]) {
+    expect(await notesOn(text), text).toEqual([
+      `zk-elect: note: ignoring the values in "${sentence}"; only those in the table or list count. Write them there, or use ${flag}`,
+    ]);
+  }
+});
+
+test("the flag that the note names replaces the table's values", async () => {
+  const { out } = await run(["simulate", "-", "--zxid", "30,31,33"], { stdin: `${markdown}Server 3 has zxid 33.` });
+  expect(out).toContain("S3 becomes the leader");
+});
+
+test.each([
+  "Server 1 has zxid 30.",
+  "zxid分别是30、31、29。",
+])("a value that repeats the table gets no note: %s", async (sentence) => {
+  for (const table of tables) expect(await notesOn(table + sentence), table).toEqual([]);
+});
+
+test("a sentence with one number is not taken for the row of another server", async () => {
+  const { code, err } = await run(["simulate", "-"], { stdin: `${markdown}All zxids are 8.` });
+  expect(err).toContain('"All zxids are 8." is not understood');
+  expect(code).toBe(2);
+  expect(await notesOn("Server A: zxid 8\nServer B: zxid 9\nServer C: zxid 8")).toEqual([]);
+});

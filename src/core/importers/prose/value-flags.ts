@@ -2,7 +2,7 @@
 import { unknownZxid } from "../../scenario/model/defaults.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 
-type ValueFact = Extract<Fact, { readonly says: "zxid" | "epoch" }>;
+export type ValueFact = Extract<Fact, { readonly says: "zxid" | "epoch" }>;
 
 /** From a list or table in the same input. Unparsed, in the order of its servers. */
 export interface ListedValues {
