@@ -16,6 +16,7 @@ import {
   type Kind,
   type Severity,
 } from "../../model/finding.ts";
+import { msOf } from "../../model/occurrence.ts";
 import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 type UnknownError = FindingOf<"unknown-error">;
@@ -122,14 +123,20 @@ function findFinalError({ errors, roles }: ServerLog): LastError | undefined {
 function findStartupException({ logs, logTails, logsWithoutElections }: Facts): UnknownError[] {
   if (logs.some(({ start, isStarting, state }) => !(start || isStarting) || state)) return [];
   const starting = logsWithoutElections.filter(({ tail }) => tail.text.includes("Reading configuration from: "));
-  return [...logTails, ...starting].flatMap(
-    ({ file, tail, sid = logs.find(({ last }) => last.file === file)?.sid }) => {
-      const thrown = tail.isWhole ? tail.end.firstException : undefined;
-      if (!thrown) return [];
-      const error = { errorLine: { file, line: thrown.line, at: null, ms: null, text: thrown.text }, reason: null };
-      return [toFinding("note", sid === undefined ? [] : [sid], [error])];
-    },
-  );
+  return [...logTails, ...starting].flatMap(({ file, tail, sid: statedSid }) => {
+    const thrown = tail.isWhole ? tail.end.firstException : undefined;
+    const log = logs.find(({ last }) => last.file === file);
+    if (!thrown || (log && isFromWorkingProcess(thrown.ms, log))) return [];
+    const sid = statedSid ?? log?.sid;
+    const error = { errorLine: { file, line: thrown.line, at: null, ms: null, text: thrown.text }, reason: null };
+    return [toFinding("note", sid === undefined ? [] : [sid], [error])];
+  });
+}
+
+/** An earlier process that found a leader did not fail to start. */
+function isFromWorkingProcess(ms: number | undefined, { start, leaderFoundMs }: ServerLog): boolean {
+  const isOfLastProcess = start !== undefined && msOf(start) > leaderFoundMs && (ms ?? msOf(start)) >= msOf(start);
+  return Number.isFinite(leaderFoundMs) && !isOfLastProcess;
 }
 
 function findErrorsWhileServing({ logs }: Facts): UnknownError[] {
