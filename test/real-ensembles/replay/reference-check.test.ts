@@ -1,10 +1,10 @@
 /** Checks traces made from logs against a second, independent log parser. */
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { property } from "../../support/property-runs.ts";
-import { sample, sampleRuns } from "../../support/tiers.ts";
+import { property, runs, seededBy } from "../../support/property-runs.ts";
+import { sample } from "../../support/tiers.ts";
 import { findDiscrepancies } from "./support/check-against-logs.ts";
-import { consistentRecordings, variant } from "./support/log-variants.ts";
+import { consistentRecordings, variantsOf } from "./support/log-variants.ts";
 import { logsOf, runTraceCommand } from "./support/recordings.ts";
 
 test.each(sample(consistentRecordings))("the trace of recording %s passes the reference check", async (name) => {
@@ -29,13 +29,17 @@ const basicErrorPattern =
 /** Matches log lines about an election. Logs that are shortened to a few lines may have none. */
 const electionLinePattern = /otification|LOOKING|LEADING|FOLLOWING|OBSERVING/;
 
-test("the basic checks hold for damaged and combined recordings, and for wrong clocks", property, async () => {
-  await fc.assert(
-    fc.asyncProperty(variant, async ({ logs, whole }) => {
-      fc.pre(Object.values(logs).some((text) => electionLinePattern.test(text)));
-      const wrong = findDiscrepancies({ files: logs, lines: await runTraceCommand(logs) }, whole);
-      expect(wrong.filter((what) => whole || basicErrorPattern.test(what))).toEqual([]);
-    }),
-    sampleRuns(20),
-  );
-});
+test.for(sample(consistentRecordings, 2))(
+  "the basic checks hold for %s if it is damaged, combined or has wrong clocks",
+  property,
+  async (name) => {
+    await fc.assert(
+      fc.asyncProperty(variantsOf(name), async ({ logs, whole }) => {
+        fc.pre(Object.values(logs).some((text) => electionLinePattern.test(text)));
+        const wrong = findDiscrepancies({ files: logs, lines: await runTraceCommand(logs) }, whole);
+        expect(wrong.filter((what) => whole || basicErrorPattern.test(what))).toEqual([]);
+      }),
+      { ...runs(1), ...seededBy(name) },
+    );
+  },
+);

@@ -2,9 +2,11 @@
 
 import { describe, expect, test } from "vitest";
 import { InputError } from "../../../../src/core/errors/input-error.ts";
+import { createSeededRandom } from "../../../../src/core/simulation/seeded-random.ts";
 import { diagnose } from "../../../../src/real-ensembles/diagnose/diagnose.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { readScenario } from "../../../../src/wiring/protocols/parse-scenario.ts";
+import { seedOf } from "../../../support/property-runs.ts";
 import { sample } from "../../../support/tiers.ts";
 import { hasElectionLine } from "../../logs/support/election-line.ts";
 import { findBadFixes } from "../support/check-fixes.ts";
@@ -12,7 +14,6 @@ import { cutLogs, type Recording, readRecording, recordingNames, timesOf } from 
 import { findFalseClaims, isHealthy } from "./referee.ts";
 
 const cutsPerRecording = Number(process.env["CUTS"] ?? 3);
-const seed = Number(process.env["SEED"] ?? 1);
 
 interface Cut {
   /** The indexes of the first and last log entry that the cut keeps, among the entries of all servers in time order. */
@@ -33,6 +34,7 @@ const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: n
   "cold-start-sequential": [[116, 228, true]],
   "damaged-log": [[223, 224, false]],
   "deposed-leader-late": [[309, 327, true]],
+  "ensemble-restarts": [[0, 571, true]],
   "five-strimzi": [[570, 699, false]],
   hierarchical: [[809, 1031, false]],
   "joined-between-epochs": [[177, 232, true]],
@@ -62,6 +64,7 @@ const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: n
     [143, 243, false],
   ],
   "swapped-ids": [[163, 206, false]],
+  "wiped-majority": [[0, 231, false]],
 };
 
 /**
@@ -70,11 +73,8 @@ const knownCuts: Readonly<Record<string, readonly (readonly [from: number, to: n
  */
 function chooseCuts(recording: Recording): Cut[] {
   const entries = timesOf(recording).length;
-  let state = seed * 7919 + entries;
-  const below = (limit: number) => {
-    state = (state * 48_271) % 2_147_483_647;
-    return state % limit;
-  };
+  const random = createSeededRandom(seedOf(recording.name));
+  const below = (limit: number) => Math.floor(random() * limit);
   return Array.from({ length: cutsPerRecording }, (_, index) => {
     const [one, other] = [below(entries), below(entries)];
     const [from, to] = [

@@ -4,8 +4,8 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { property } from "../../../support/property-runs.ts";
-import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
+import { property, seededBy } from "../../../support/property-runs.ts";
+import { sample, sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import "../../../support/seed.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
@@ -73,30 +73,28 @@ async function exitCodeOf(name: string, change: LineSelector, only: number | und
 
 const arbitraryLogIndex = fc.option(fc.nat(8), { nil: undefined });
 
-test("no excerpt from a healthy ensemble causes a false alarm", property, async () => {
-  const cuts = fc.asyncProperty(
-    fc.constantFrom(...healthyRecordings, ...moreHealthyRecordings),
-    arbitrarySelector,
-    arbitraryLogIndex,
-    async (name, change, only) => {
+test.for(sample([...healthyRecordings, ...moreHealthyRecordings], 4))(
+  "no excerpt from the healthy ensemble %s causes a false alarm",
+  property,
+  async (name) => {
+    const cuts = fc.asyncProperty(arbitrarySelector, arbitraryLogIndex, async (change, only) => {
       expect([0, 4]).toContain(await exitCodeOf(name, change, only));
-    },
-  );
-  await fc.assert(cuts, sampleRuns(40));
-});
+    });
+    await fc.assert(cuts, { ...sampleRuns(4), ...seededBy(name) });
+  },
+);
 
-test("no excerpt from an ensemble without a leader is called healthy", property, async () => {
-  const cuts = fc.asyncProperty(
-    fc.constantFrom(...leaderlessRecordings),
-    arbitrarySelector,
-    arbitraryLogIndex,
-    async (name, change, only) => {
+test.for(sample(leaderlessRecordings))(
+  "no excerpt from %s, which has no leader, is called healthy",
+  property,
+  async (name) => {
+    const cuts = fc.asyncProperty(arbitrarySelector, arbitraryLogIndex, async (change, only) => {
       fc.pre(only === undefined || !killedLeaders.has(`${name} ${only}`));
       expect(await exitCodeOf(name, change, only)).not.toBe(0);
-    },
-  );
-  await fc.assert(cuts, sampleRuns(40));
-});
+    });
+    await fc.assert(cuts, { ...sampleRuns(8), ...seededBy(name) });
+  },
+);
 
 slowTest("lines that were selected by one word are inconclusive", async () => {
   for (const name of [...healthyRecordings, ...moreHealthyRecordings])

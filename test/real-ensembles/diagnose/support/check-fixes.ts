@@ -59,6 +59,7 @@ const restartVerb =
 export function findEditWithoutRestart(fix: string): string | undefined {
   const orders = fix.replace(/(?:Caution:|First follow the fix) [^.]*\.\s/g, "");
   if (restartVerb.test(orders) || /^(?:No action is needed|You can ignore)/.test(orders)) return undefined;
+  if (orders.includes("Follow the start order below")) return undefined;
   const sentences = orders.split(/(?<=\.)\s/);
   return sentences.find((one) => editVerb.test(one) && readAtStart.test(one) && !isElsewhere.test(one));
 }

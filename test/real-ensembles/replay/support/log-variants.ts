@@ -1,5 +1,6 @@
 /** Generates damaged variants of recorded logs: missing lines or files, truncation, clock skew and concatenation. */
 import fc from "fast-check";
+import { seedOf } from "../../../support/property-runs.ts";
 import { type Logs, logsOf, recordings } from "./recordings.ts";
 
 const stamp = /(\d{4})-(\d\d)-(\d\d) (\d\d):(\d\d):(\d\d),(\d{3})/;
@@ -74,47 +75,45 @@ export const consistentRecordings = recordings.filter(
     ].includes(name) && isPlain(name),
 );
 
-const name = fc.constantFrom(...consistentRecordings);
 /** Recordings that can be concatenated: three servers, no clock skew, no observer and no rolled files. */
-const concatenableRecording = fc.constantFrom(
-  ...consistentRecordings.filter((each) => {
-    const files = Object.keys(logsOf(each));
-    return files.length === 3 && !/article|skewed|zones|id-not|wiped|restored|disk-full|between-epochs/.test(each);
-  }),
-);
+const concatenable = consistentRecordings.filter((name) => {
+  const files = Object.keys(logsOf(name));
+  return files.length === 3 && !/article|skewed|zones|id-not|wiped|restored|disk-full|between-epochs/.test(name);
+});
 const part = fc.double({ min: 0, max: 0.6, noNaN: true });
 
-export const variant: fc.Arbitrary<Variant> = fc.oneof(
-  fc.tuple(name, fc.array(fc.nat(9), { minLength: 20, maxLength: 60 })).map(([of, dice]) => ({
-    what: `${of} with lines left out`,
-    logs: removeElectionLines(
-      logsOf(of),
-      dice.map((die) => die > 0),
-    ),
-    whole: false,
-  })),
-  fc.tuple(name, fc.nat(8)).map(([of, which]) => {
-    const logs = Object.entries(logsOf(of));
-    const left = logs.filter((_, at) => at !== which % logs.length);
-    return { what: `${of} without a log`, logs: Object.fromEntries(left), whole: false };
-  }),
-  fc.tuple(name, part, part).map(([of, begin, end]) => ({
-    what: `${of} cut at both ends`,
-    logs: sliceLogs(logsOf(of), begin, Math.max(1 - end, begin)),
-    whole: false,
-  })),
-  fc
-    .tuple(name, fc.array(fc.integer({ min: -7_200_000, max: 7_200_000 }), { minLength: 9, maxLength: 9 }))
-    .map(([of, shifts]) => ({
-      what: `${of} with clocks ${shifts}`,
-      logs: each(logsOf(of), (text, file) =>
-        shiftTimestamps(text, shifts[Number(/-(\d)\.log/.exec(file)?.[1]) - 1] ?? 0),
+export function variantsOf(name: string): fc.Arbitrary<Variant> {
+  const logs = logsOf(name);
+  const damaged = [
+    fc.array(fc.nat(9), { minLength: 20, maxLength: 60 }).map((dice) => ({
+      what: `${name} with lines left out`,
+      logs: removeElectionLines(
+        logs,
+        dice.map((die) => die > 0),
       ),
       whole: false,
     })),
-  fc.tuple(concatenableRecording, concatenableRecording).map(([first, second]) => ({
-    what: `${first}, then ${second}`,
-    logs: concatenateLogs(logsOf(first), logsOf(second)),
-    whole: true,
-  })),
-);
+    fc.nat(8).map((which) => {
+      const left = Object.entries(logs).filter((_, at, all) => at !== which % all.length);
+      return { what: `${name} without a log`, logs: Object.fromEntries(left), whole: false };
+    }),
+    fc.tuple(part, part).map(([begin, end]) => ({
+      what: `${name} cut at both ends`,
+      logs: sliceLogs(logs, begin, Math.max(1 - end, begin)),
+      whole: false,
+    })),
+    fc.array(fc.integer({ min: -7_200_000, max: 7_200_000 }), { minLength: 9, maxLength: 9 }).map((shifts) => ({
+      what: `${name} with clocks ${shifts}`,
+      logs: each(logs, (text, file) => shiftTimestamps(text, shifts[Number(/-(\d)\.log/.exec(file)?.[1]) - 1] ?? 0)),
+      whole: false,
+    })),
+  ];
+  if (!concatenable.includes(name)) return fc.oneof(...damaged);
+  const joined = fc.nat().map((salt) => {
+    // Unlike an index, this choice stays the same after a new recording, unless that one is chosen.
+    const rankOf = (other: string) => seedOf(`${salt} ${other}`);
+    const [second = name] = concatenable.toSorted((a, b) => rankOf(a) - rankOf(b));
+    return { what: `${name}, then ${second}`, logs: concatenateLogs(logs, logsOf(second)), whole: true };
+  });
+  return fc.oneof(...damaged, joined);
+}
