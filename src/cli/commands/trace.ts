@@ -143,7 +143,7 @@ async function printElectionTrace(
   const showsMessages = options.messages || options.rounds || options.server || options.phases;
   const shownOptions = { ...(showsMessages ? withoutStep : options), format };
   const printer = await createTracePrinter(await loadProtocol(), shownOptions, output, context);
-  const { shown, elections, divergences } = await traceElections(
+  const { shown, elections, divergences, outdated } = await traceElections(
     logs,
     options.all ? "all" : wanted,
     printWhileRead(printer, output),
@@ -153,6 +153,7 @@ async function printElectionTrace(
   );
   if (elections === 0) notices.note(messages.noElection);
   else if (shown < elections && wanted === null) notices.note(messages.picked(shown, elections));
+  if (outdated) notices.notify({ kind: "outdated-leader", ...outdated });
   notices.end();
   if (divergences > 0) notices.note(messages.diverged(divergences));
   return exitCode.done;

@@ -14,6 +14,8 @@ export type LogNotice =
   | { readonly kind: "members-inferred"; readonly sids: readonly number[] }
   /** The folder of the logs also has data directories, which `command` reads. */
   | { readonly kind: "disks-not-read"; readonly command: string }
+  /** The logs show that `leader` led at `at`, but not that it still does. */
+  | { readonly kind: "outdated-leader"; readonly leader: number; readonly at: string }
   /** `elections` is the total number. */
   | { readonly kind: "last-election-only"; readonly elections: number };
 

@@ -128,6 +128,8 @@ export const messages = (program: string) => ({
     `note: showing ${shown} of ${plural(total, "election")}; use --list to list them, or --all to show them all`,
   last: (total: number) =>
     `note: showing the last of ${total} elections. To list them, run "${program} trace … --list". To explain another one, run "${program} explain … --election N"`,
+  outdatedLeader: (leader: number, at: string) =>
+    `note: S${leader} led at ${at}, but the later lines do not show that it still does. Give the complete logs, or ask the servers with "${program} status"`,
   disksNotRead: (command: string) => `note: reading the server logs. To read the data directories instead: ${command}`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
 

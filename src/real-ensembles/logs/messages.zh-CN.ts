@@ -82,6 +82,8 @@ export const messages = (program: string): LogMessages => ({
   picked: (shown, of) => `注意：共 ${of} 次选举，这里是 ${shown} 次；--list 列出全部，--all 显示全部`,
   last: (of) =>
     `注意：这是 ${of} 次选举中的最后一次；${program} trace … --list 列出全部，${program} explain … --election N 说明其中某一次`,
+  outdatedLeader: (leader, at) =>
+    `注意：${at} 时 S${leader} 是 Leader，但从之后的行看不出它是否仍是。请提供完整的日志，或用 ${program} status 询问服务器`,
   disksNotRead: (command) => `注意：这里读的是服务器的运行日志。要改读数据目录：${command}`,
   reading: (megabytes) => `正在读取：${megabytes} MB`,
 

@@ -5,7 +5,9 @@ import type { TraceLine } from "../../core/trace/format/events.ts";
 import type { ElectionSummary } from "../logs/election-summary.ts";
 import { isKnownSid } from "../logs/membership/member.ts";
 import type { LogRecord } from "../logs/records.ts";
+import type { LogSpan } from "../logs/server-states/coverage.ts";
 import type { MergedLogs } from "../logs/server-states/merge-logs.ts";
+import { StateRecorder } from "../logs/server-states/state-recorder.ts";
 import type { TimedRecord } from "../logs/server-states/timed-record.ts";
 import type { Servers } from "../logs/servers/servers.ts";
 import { isBefore, type TimeArgument } from "../logs/time/since-and-until.ts";
@@ -16,6 +18,7 @@ import { ReplayCounters } from "./counters.ts";
 import { ElectionFinder, type ElectionListener } from "./find-elections.ts";
 import type { OlderLists } from "./list-changes.ts";
 import type { EnsembleInfo } from "./log-trace.ts";
+import { doubtRoles, findOutdatedLeader, type OutdatedLeader } from "./outdated-roles.ts";
 import { renderReplayJson, renderReplayText } from "./replay-result.ts";
 import { AllElections, type ElectionFilter, LiveElections, SelectedElections } from "./select-elections.ts";
 
@@ -29,6 +32,8 @@ export interface OpenLogs {
   readonly logged: ReadonlySet<number>;
   /** Empty if any server takes part in an election. */
   readonly standaloneRecords: readonly LogRecord[];
+  /** Call it once the logs are read. */
+  readonly readEndings: () => readonly LogSpan[];
 }
 
 export async function readElections(
@@ -60,6 +65,8 @@ export interface TracedElections {
   readonly shown: number;
   /** How often a server did something that the election algorithm does not predict. */
   readonly divergences: number;
+  /** Set if the trace goes on to the end of the logs, and its result names no leader for that reason. */
+  readonly outdated?: OutdatedLeader | undefined;
 }
 
 /**
@@ -71,7 +78,7 @@ export interface TracedElections {
 export async function traceElections(
   logs: OpenLogs,
   wanted: ElectionFilter | "all",
-  line: (line: TraceLine) => void,
+  write: (line: TraceLine) => void,
   check: (shown: number, elections: number) => void = () => {},
   onIdle?: () => void,
 ): Promise<TracedElections> {
@@ -79,28 +86,39 @@ export async function traceElections(
   const diverged = (divergence: Divergence) => {
     if (!divergence.unknown) found.push(divergence);
   };
+  const recorder = new StateRecorder();
+  const record = ({ record, ms, processNumber, died }: TimedRecord) => {
+    if (processNumber === 0) recorder.add({ ...record, ms }, died);
+  };
+  let outdated: OutdatedLeader | undefined;
+  const line = (each: TraceLine) => {
+    // A selected election ends before the logs do.
+    if (each.type !== "result" || typeof wanted === "function") return write(each);
+    outdated = findOutdatedLeader(each, logs.known.members, recorder, logs.readEndings());
+    write(outdated ? doubtRoles(each, outdated) : each);
+  };
   const readAndCountDivergences = async (listener: ElectionListener, onPause?: () => void) => {
-    const older = await readElections(logs, listener, undefined, onPause);
+    const older = await readElections(logs, listener, record, onPause);
     return found.filter((divergence) => !older?.explainDivergence(divergence)).length;
   };
   if (wanted === "all") {
     const all = new AllElections(logs.known, line, diverged);
     const divergences = await readAndCountDivergences(all, onIdle);
     all.finish();
-    return { elections: all.elections, shown: all.elections, divergences };
+    return { elections: all.elections, shown: all.elections, divergences, outdated };
   }
   if (wanted === null && onIdle) {
     const live = new LiveElections(logs.known, line, diverged);
     const divergences = await readAndCountDivergences(live, onIdle);
     live.finish();
-    return { elections: live.elections, shown: live.shown, divergences };
+    return { elections: live.elections, shown: live.shown, divergences, outdated };
   }
   const selected = new SelectedElections(wanted, diverged);
   const divergences = await readAndCountDivergences(selected);
   const { shown, elections } = selected;
   check(shown, elections);
   for (const each of selected.lines(logs.known)) line(each);
-  return { elections, shown, divergences };
+  return { elections, shown, divergences, outdated };
 }
 
 /** @param onElection called only for live logs (`tail -f`), so that an election can be printed early */

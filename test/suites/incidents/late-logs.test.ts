@@ -21,7 +21,6 @@ function readLateLogs(folder: string): Log[] {
 
 describe.each([
   "4001-kill-leader",
-  "4002-partition-leader",
   "4003-wipe-with-loss",
   "4004-majority-down",
   "4005-rolling-restart",
@@ -43,4 +42,10 @@ describe.each([
     if (serving.length === final.servers.length) expect(answer.summary).toMatchObject({ exitCode: 0, findings: [] });
     else expect(answer.summary.exitCode).not.toBe(0);
   });
+});
+
+test("the late logs of a partition name no leader, because only the server that is cut off logs on", async () => {
+  const { summary } = await ask({ logs: readLateLogs("fixtures/incidents/4002-partition-leader"), others: {} });
+  expect(summary.leader).toBeNull();
+  expect(summary.exitCode).not.toBe(0);
 });

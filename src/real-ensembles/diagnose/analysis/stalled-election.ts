@@ -252,7 +252,10 @@ function toLeftOutFinding(log: ServerLog, leader: number | null, facts: Facts): 
       ? { is: "old-list", removed: sidsOf(removed) }
       : (explainByVotes(log, leader, facts) ?? explainByWait(log, leader, facts));
   const ms = log.looking ? lookingDurationMs(log.looking) : 0;
-  return findingFromLogs("error", [log.sid], seen, { kind: "left-out", leader, ms, why: why ?? null });
+  const { lastProof, endsEarly } = determineLeadership(facts);
+  const isOutdated = lastProof !== undefined || endsEarly?.some(({ led }) => led);
+  const detail = { kind: "left-out", leader, ms, why: why ?? null } as const;
+  return findingFromLogs("error", [log.sid], seen, isOutdated ? { ...detail, isOutdated } : detail);
 }
 
 /** The server believes that it leads, while another one has the quorum. */

@@ -22,6 +22,7 @@ import type { Zone } from "../../logs/time/time-zone.ts";
 import type { ElectionTimeouts } from "../../replay/context.ts";
 import type { OpenLogs } from "../../replay/elections.ts";
 import type { EnsembleInfo } from "../../replay/log-trace.ts";
+import { isServerLog } from "../evidence/client-log.ts";
 import { groupFilesByEnsemble } from "../facts/group-logs.ts";
 import type { EnsembleRecords } from "../facts/input-store.ts";
 import { findClosestGroup, groupsToArguments } from "../parse/ensemble-names.ts";
@@ -87,7 +88,7 @@ export async function openEnsembles(
 ): Promise<OpenLogs[]> {
   let streams = 0;
   const names = sources.map(({ file }) => file);
-  const lastLines = new LastLines();
+  const lastLines = new LastLines(isServerLog);
   const watched = sources.map((source) => lastLines.watch(source));
   const files = await openFiles(watched, {
     ...reading,
@@ -166,6 +167,7 @@ async function openEnsemble(
     electionTimeouts: findElectionTimeouts(records),
     logged: members.logged,
     standaloneRecords,
+    readEndings: () => lastLines.spansOf(names, timeline.skew),
   };
 }
 

@@ -1,18 +1,8 @@
 import { sortUnique } from "../../../core/lists.ts";
+import { noLeadership } from "../facts/present.ts";
 import type { Diagnosis } from "../model/diagnosis.ts";
 import { groupsToArguments } from "../parse/ensemble-names.ts";
 import { findWorstVerdict } from "./verdict.ts";
-
-/** Several ensembles have no single leader. */
-const noLeadership = {
-  leader: null,
-  elected: null,
-  isSeen: false,
-  following: [],
-  missing: [],
-  missingSince: null,
-  unlogged: [],
-};
 
 export interface DiagnosedEnsemble {
   readonly diagnosis: Diagnosis;
@@ -30,6 +20,7 @@ export function combineEnsembles(ensembles: readonly DiagnosedEnsemble[]): Diagn
     diagnoses.reduce((all, { looked }) => all + count(looked), 0);
   return {
     verdict: findWorstVerdict(diagnoses.map(({ verdict }) => verdict)),
+    // Several ensembles have no single leader.
     service: noLeadership,
     // Id 1 can be a different server in each ensemble.
     names: [],

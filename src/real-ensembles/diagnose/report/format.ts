@@ -8,7 +8,7 @@ import { describeFinding } from "./describe-finding.ts";
 import { needsLossCaution } from "./loss-caution.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { sanitizeDeep } from "./render-findings.ts";
-import { buildDiagnosisBlocks, wordUnchecked, wordUnknownList } from "./render-report.ts";
+import { buildDiagnosisBlocks, wordDoubt, wordUnchecked, wordUnknownList } from "./render-report.ts";
 import { describeStartOrder } from "./start-order.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
 
@@ -62,7 +62,7 @@ const levels: Record<Finding["severity"], string> = { error: "error", warning: "
 
 /** GitHub Actions shows each finding next to the input line that it is about. */
 function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessages): string {
-  const { findings, verdict, service, ensembles } = diagnosis;
+  const { findings, verdict, ensembles } = diagnosis;
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, messages)).join("");
   const names = sanitizeDeep(diagnosis.names);
   const cautioned = needsLossCaution(diagnosis) ? findings.find(({ past }) => !past) : undefined;
@@ -81,8 +81,8 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
   if (order)
     lines.push(`::warning title=start-order::${escapeData(`${order.heading}\n${wordAdvice(order.steps).trim()}`)}`);
   if (verdict.kind === "undecided") {
-    const { why, get } = messages.doubt(messages.createNames(names), sanitizeDeep(verdict.doubt), service);
-    lines.push(`::warning title=undecided::${escapeData(`${messages.undecided(why)}\n${wordAdvice(get)}`)}`);
+    const { heading, get } = wordDoubt(verdict.doubt, diagnosis, messages, messages.createNames(names));
+    lines.push(`::warning title=undecided::${escapeData(`${heading}\n${wordAdvice(get)}`)}`);
   }
   const unknownList = wordUnknownList(diagnosis, messages);
   if (unknownList) lines.unshift(`::notice title=unchecked::${escapeData(unknownList)}`);

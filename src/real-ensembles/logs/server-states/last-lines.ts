@@ -1,23 +1,60 @@
-import type { LogEnd } from "../read/log-end-reader.ts";
+import { groupBy } from "../../../core/lists.ts";
+import type { LogEnd, LogEntry } from "../read/log-end-reader.ts";
 import type { LogSource } from "../read/read-log.ts";
+import { type LogSpan, readSpan } from "./coverage.ts";
 
 /** When each server last logged anything. Its records may end much earlier, because most lines give none. */
 export class LastLines {
   /** By file and sid. Has only the files that were read to their end. */
   readonly #times = new Map<string, Map<number | undefined, number>>();
+  readonly #spans = new Map<string, LogSpan[]>();
+
+  /** @param isServerLog tells the lines of a server that names no id from those of another program */
+  constructor(private readonly isServerLog: (text: string) => boolean) {}
 
   watch(source: LogSource): LogSource {
     // A pipe may be live. Asking for its end would hold back its latest lines.
     if (!source.canReread && !source.onEnd) return source;
     const onEnd = (end: LogEnd) => {
       this.#times.set(source.file, new Map(end.entries.map(({ sid, ms }) => [sid, ms])));
+      this.#spans.set(source.file, this.#readSpans(end.entries));
       source.onEnd?.(end);
     };
     return { ...source, onEnd };
+  }
+
+  #readSpans(entries: readonly LogEntry[]): LogSpan[] {
+    return groupBy(entries, ({ sid }) => String(sid)).flatMap((own) => {
+      const [{ sid }] = own;
+      const isOfServer = sid !== undefined || own.some(({ source }) => this.isServerLog(source));
+      return isOfServer ? (readSpan(sid, own) ?? []) : [];
+    });
   }
 
   /** By the server's own clock. -Infinity if none of its files has ended, as with a pipe. */
   timeOf(sid: number, files: readonly string[]): number {
     return Math.max(...files.flatMap((file) => this.#times.get(file)?.get(sid) ?? []));
   }
+
+  /**
+   * The end of each server's newest file, and that of each file without an id.
+   * @param aheadMs how far each server's clock is ahead
+   */
+  spansOf(files: readonly string[], aheadMs: ReadonlyMap<number, number>): LogSpan[] {
+    const spans = files.flatMap((file) => this.#spans.get(file) ?? []).sort((a, b) => b.to - a.to);
+    const newest = spans.filter(({ sid }, at) => sid === undefined || spans.findIndex((one) => one.sid === sid) === at);
+    return newest.map((span) => shiftSpan(span, span.sid === undefined ? 0 : -(aheadMs.get(span.sid) ?? 0)));
+  }
+}
+
+function shiftSpan(span: LogSpan, ms: number): LogSpan {
+  const { from, to, lastSessionMs, lastRejectionMs, troubleMs } = span;
+  return {
+    ...span,
+    from: from + ms,
+    to: to + ms,
+    lastSessionMs: lastSessionMs + ms,
+    lastRejectionMs: lastRejectionMs + ms,
+    troubleMs: troubleMs === undefined ? undefined : troubleMs + ms,
+  };
 }

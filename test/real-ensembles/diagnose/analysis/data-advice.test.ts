@@ -247,7 +247,9 @@ describe("if no data directory starts", () => {
       expect(finding.readable).toEqual(
         all.map((fault, at) => ({ sid: at + 1, zxid: fault === "emptied" ? null : `0x10000000${5 + at}` })),
       );
-      expect(fix).toMatch(/No data directory in the input loads.*(?:Start the servers in any order|rules rebuild)/s);
+      expect(fix).toMatch(
+        /No data directory in the input loads.*(?:Start the servers in any order|rules rebuild|the other rebuild)/s,
+      );
       expect(fix).not.toContain("Pass only those folders");
     }
   });

@@ -38,6 +38,8 @@ export type ElectionDetail =
       readonly ms: number;
       /** Why the server has not joined the leader, or null if that is unknown. */
       readonly why: LeftOutCause | null;
+      /** Present if the logs do not show that the leader lasted until their end. */
+      readonly isOutdated?: true;
     }
   | {
       readonly kind: "repeated-elections";

@@ -39,7 +39,7 @@ test("a server that lists only removed members is told to update its list, not t
     ),
     "zk4.log": logOf(
       ...([4, [0, "LEADING"], joins(0.2, 5), ...leads(0.4, "4, 5")] as const),
-      ...[isUnlisted(0.6, 1, "100000009"), isUnlisted(0.7, 2, "100000009"), loses(4, 1), loses(4.1, 2)],
+      ...[isUnlisted(0.6, 1, "100000009"), isUnlisted(0.7, 2, "100000009"), loses(4, 1), loses(4.1, 2), joins(30, 5)],
     ),
     "zk5.log": logOf(5, ...follows(0.1)),
   });
