@@ -21,9 +21,11 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   Error [duplicate-sid], 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
-  Caution: if a server was wiped, replaced or restored, or lost data files, a
-  repair can lose writes. In that case, first run zk-elect explain on all data
-  folders, and follow that report.
+  Caution: before you start or repair S3, copy its version-2 folders (in
+  dataDir, and in dataLogDir if that is set) to a safe place. If any server was
+  wiped, replaced or restored, or lost data files, the fix can lose writes. In
+  that case, first pass the data folders of all servers to zk-elect diagnose,
+  and follow that report. If not, go on with the fix.
   Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.

@@ -86,7 +86,7 @@ test("logs at level WARN do not prove that a peer was running", async () => {
   const { findings, text } = await diagnoseRun("01-majority-down", "warn");
   expect(ofKind("unreachable", findings).filter(({ peerRuns }) => peerRuns)).toEqual([]);
   expect(ofKind("other-epoch", findings)).toMatchObject([{ severity: "note" }]);
-  expect(text).not.toMatch(/are running|version-2/);
+  expect(text).not.toMatch(/are running|Fix: .*version-2/);
 });
 
 test("a vote without data in an earlier election is no sign of lost writes", async () => {

@@ -1,6 +1,6 @@
 /** The only place that decides in which order servers start. `messages/start-order.en.ts` words it. */
 
-import { sidsOf } from "../../../core/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { isServingState } from "../../logs/server-states/server-states.ts";
 import type { LinkedFindings } from "../engine/causes.ts";
 import type { RuleSet } from "../engine/rule.ts";
@@ -140,19 +140,14 @@ export function describeHiddenLoss(
 ): Pick<Situation, "mayHideLoss"> {
   const { members } = facts;
   const showsServers = looked.logs + looked.answers + looked.dataFiles > 0;
-  if (!showsServers || !hasSeveralVoters(facts) || !mayLoseWrites(facts, findings, rules)) return {};
-  return { mayHideLoss: { observers: members.sids.filter((sid) => !members.participants.includes(sid)) } };
-}
-
-/** Whether a repair could lose writes, if some voter has lost data. */
-function mayLoseWrites(facts: Facts, findings: readonly Finding[], rules: RuleSet): boolean {
-  const { participants } = facts.members;
-  const withData = participants.filter((sid) => !isKnownEmpty(sid, facts));
+  if (!showsServers || !hasSeveralVoters(facts)) return {};
+  const { participants } = members;
+  const observers = members.sids.filter((sid) => !participants.includes(sid));
+  const mayHaveData = (sid: number) => !isKnownEmpty(sid, facts);
   // One log may name no other voter.
-  if (!hasLeader(facts)) return withData.length > 0 || participants.length < 2;
-  return listMayReturn(facts, findings, rules).some(
-    (sid) => !isKnownEmpty(sid, facts) && !isReturnProvenSafe(sid, facts),
-  );
+  if (!hasLeader(facts)) return participants.some(mayHaveData) || participants.length < 2 ? { mayHideLoss: { observers } } : {};
+  const absent = listMayReturn(facts, findings, rules).filter((sid) => mayHaveData(sid) && !isReturnProvenSafe(sid, facts));
+  return absent.length > 0 ? { mayHideLoss: { observers, absent: sortUnique(absent) } } : {};
 }
 
 /** The voters that are not seen to serve, and that are absent or have a problem. An error may keep any voter out. */

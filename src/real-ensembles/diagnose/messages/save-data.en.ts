@@ -15,3 +15,13 @@ export function askForDisks(names: Names, missing: readonly number[] | undefined
   const given = missing ? " and the data directories of this input" : "";
   return advice`Make one folder for ${servers}. Copy into it the server's zoo.cfg, and its whole dataDir and dataLogDir as subfolders. Pass only those folders${given} to ${command("zk-elect diagnose")}, which names the damaged files and the newest data.`;
 }
+
+/**
+ * For a loss that only the reader can know of.
+ * @param absent empty if any server may be the one with the newest data
+ */
+export function cautionIfWiped(absent: readonly number[], names: Names): Advice {
+  const who = absent.length === 0 ? "a server" : names.of(absent);
+  const copyFirst = `before you start or repair ${who}, copy ${absent.length > 1 ? "their" : "its"} ${folders} to a safe place`;
+  return advice`Caution: ${copyFirst}. If any server was wiped, replaced or restored, or lost data files, the fix can lose writes. In that case, first pass the data folders of all servers to ${command("zk-elect diagnose")}, and follow that report. If not, go on with the fix.`;
+}

@@ -5,7 +5,7 @@ import { formatShellCommand } from "../../../core/text/shell-quote.ts";
 import type { ReasonToCompare, UnsafeVoter } from "../model/start-order.ts";
 import { advice, command } from "./advice.ts";
 import type { Names } from "./names.ts";
-import { askForDisks, backUp } from "./save-data.en.ts";
+import { askForDisks, backUp, cautionIfWiped } from "./save-data.en.ts";
 import { askMode } from "./steps.en.ts";
 
 const losses: Record<UnsafeVoter["why"], string> = {
@@ -50,8 +50,7 @@ export const startOrderMessages = {
   compare: (names: Names) => advice`${askForDisks(names, undefined)} Follow that report.`,
   askDisks: (inputs: readonly string[]) =>
     advice`Start the servers only as the data directories allow: ${command(formatShellCommand(["explain", ...inputs]))}`,
-  /** For a loss that only the reader can know of. */
-  ifWiped: advice`Caution: if a server was wiped, replaced or restored, or lost data files, a repair can lose writes. In that case, first run ${command("zk-elect explain")} on all data folders, and follow that report.`,
+  ifWiped: cautionIfWiped,
   /** Before a step whose wording is fixed. */
   keepOrder: "Start or restart servers only as the start order below allows.",
   repairFirst:

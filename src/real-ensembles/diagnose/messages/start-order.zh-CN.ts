@@ -1,7 +1,7 @@
 import { formatShellCommand } from "../../../core/text/shell-quote.ts";
 import type { ReasonToCompare, UnsafeVoter } from "../model/start-order.ts";
 import { advice, command } from "./advice.ts";
-import { askForDisks, backUp } from "./save-data.zh-CN.ts";
+import { askForDisks, backUp, cautionIfWiped } from "./save-data.zh-CN.ts";
 import type { startOrderMessages as english } from "./start-order.en.ts";
 import { askMode } from "./steps.zh-CN.ts";
 
@@ -43,7 +43,7 @@ export const startOrderMessages: typeof english = {
   compare: (names) => advice`${askForDisks(names, undefined)}然后按那份报告操作。`,
   askDisks: (inputs) =>
     advice`只按数据目录的分析结果启动服务器：${command(formatShellCommand(["explain", ...inputs]))}`,
-  ifWiped: advice`注意：如果某台服务器被清空、更换、从备份恢复或丢失过数据文件，直接修复可能丢失写入。这时请先用 ${command("zk-elect explain")} 比较所有数据目录，再按那份报告操作。`,
+  ifWiped: cautionIfWiped,
   keepOrder: "只能按下面的启动顺序启动或重启服务器。",
   repairFirst:
     "先按本报告中保存所有服务器数据的那条建议操作，在此之前不要启动或重启任何服务器：启动可能覆盖某些写入仅有的副本。",

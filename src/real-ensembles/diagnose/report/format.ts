@@ -5,9 +5,9 @@ import { wordAdvice } from "../messages/advice.ts";
 import type { Diagnosis, EnsembleDiagnosis } from "../model/diagnosis.ts";
 import type { Finding } from "../model/finding.ts";
 import { describeFinding } from "./describe-finding.ts";
-import { needsLossCaution } from "./loss-caution.ts";
+import { findCautionedFix } from "./loss-caution.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
-import { sanitizeDeep } from "./render-findings.ts";
+import { describeLossCaution, sanitizeDeep } from "./render-findings.ts";
 import { buildDiagnosisBlocks, wordDoubt, wordUnchecked, wordUnknownList } from "./render-report.ts";
 import { describeStartOrder } from "./start-order.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
@@ -65,13 +65,14 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
   const { findings, verdict, ensembles } = diagnosis;
   if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, messages)).join("");
   const names = sanitizeDeep(diagnosis.names);
-  const cautioned = needsLossCaution(diagnosis) ? findings.find(({ past }) => !past) : undefined;
+  const current = findings.filter(({ past }) => !past);
+  const cautioned = findCautionedFix(current, diagnosis);
   const lines = findings.map((raw) => {
     const finding = sanitizeDeep(raw);
     const { what, effect, fix } = describeFinding(finding, messages, { ...diagnosis, names });
     const [shown] = finding.evidence;
     const place = shown ? [`file=${escapeProperty(shown.file)}`, `line=${shown.line}`] : [];
-    const caution = raw === cautioned ? [wordAdvice(messages.startOrder.ifWiped)] : [];
+    const caution = raw === cautioned ? [wordAdvice(describeLossCaution(diagnosis, messages))] : [];
     const message = finding.past
       ? messages.resolved(finding.kind, what, undefined, [], messages.createNames(names))
       : [what, messages.effect(effect), ...caution, messages.fix(fix)].join("\n");

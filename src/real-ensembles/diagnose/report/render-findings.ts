@@ -2,12 +2,12 @@ import { sortUnique } from "../../../core/lists.ts";
 import type { Block } from "../../../core/render/document.ts";
 import { sanitize } from "../../../core/text/strip-control-characters.ts";
 import { shiftTimestamp } from "../../logs/time/shift-timestamp.ts";
-import { commandsOf, wordAdvice } from "../messages/advice.ts";
+import { type Advice, commandsOf, wordAdvice } from "../messages/advice.ts";
 import type { Diagnosis, Quote } from "../model/diagnosis.ts";
 import { type Finding, includesAll, ofKind } from "../model/finding.ts";
 import { rules } from "../rules/index.ts";
 import { describeFinding } from "./describe-finding.ts";
-import { needsLossCaution } from "./loss-caution.ts";
+import { findCautionedFix } from "./loss-caution.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { formatSpan } from "./times.ts";
 
@@ -17,6 +17,8 @@ export class FindingWriter {
   readonly #messages: DiagnoseMessages;
   readonly #alreadySaid: Set<string>;
   #lastFix: string | undefined;
+  /** The first block of each fix that was written in full. */
+  readonly #fixes = new Map<Finding, Block>();
 
   constructor(diagnosis: Diagnosis, messages: DiagnoseMessages, alreadySaid: Set<string>) {
     this.#diagnosis = diagnosis;
@@ -70,7 +72,6 @@ export class FindingWriter {
     );
     const { fix } = describeFinding(source, messages, this.#diagnosis);
     if (fix === this.#lastFix) return [{ kind: "entry", text: messages.fix(messages.sameFix) }];
-    const caution = this.#lastFix === undefined ? this.#writeLossCaution() : [];
     this.#lastFix = fix;
     const context = { ...this.#diagnosis, alreadySaid: this.#alreadySaid };
     const { fixLines, commands } = describeFinding(source, messages, context);
@@ -78,14 +79,23 @@ export class FindingWriter {
       if (step !== undefined) return { kind: "entry", step, text, commands };
       return { kind: "entry", text: (index === 0 ? messages.fix(text) : text).trimEnd(), commands };
     });
-    return [...caution, ...steps];
+    if (steps[0]) this.#fixes.set(finding, steps[0]);
+    return steps;
   }
 
-  #writeLossCaution(): Block[] {
-    if (!needsLossCaution(this.#diagnosis)) return [];
-    const { ifWiped } = this.#messages.startOrder;
-    return [{ kind: "entry", text: wordAdvice(ifWiped), commands: commandsOf(ifWiped) }];
+  /** Call it last: only then is it known which fixes the report has. */
+  addLossCaution(blocks: readonly Block[]): Block[] {
+    const diagnosis = this.#diagnosis;
+    const cautioned = findCautionedFix([...this.#fixes.keys()], diagnosis);
+    const fix = cautioned && this.#fixes.get(cautioned);
+    if (!fix) return [...blocks];
+    const caution = describeLossCaution(diagnosis, this.#messages);
+    return blocks.toSpliced(blocks.indexOf(fix), 0, { kind: "entry", text: wordAdvice(caution), commands: commandsOf(caution) });
   }
+}
+
+export function describeLossCaution({ situation, names }: Diagnosis, messages: DiagnoseMessages): Advice {
+  return messages.startOrder.ifWiped(situation?.mayHideLoss?.absent ?? [], messages.createNames(sanitizeDeep(names)));
 }
 
 /** The usual fix only looks for a cause. A warning stands before the first error if it is that cause (`putOutageCausesFirst`). */

@@ -118,7 +118,7 @@ function parseStarted(fix: string): number[] {
   );
 }
 
-/** The servers that `explain` starts first. */
+/** The servers that the report on the data folders starts first. */
 function compareData(disks: readonly Disk[]): readonly number[] {
   const startups = { current: nine, stale: five, restored: five, emptied: emptyStartup };
   const members = votersOf(disks.length).all;
@@ -137,7 +137,7 @@ function compareData(disks: readonly Disk[]): readonly number[] {
 /** The operator knows who has lost data, but acts on that only if the fix says so. */
 function followFix(fix: string, disks: readonly Disk[], running: number[]): Step[] {
   const lost = [...sidsWith(disks, "emptied"), ...sidsWith(disks, "restored")];
-  const mustCompare = lost.length > 0 && /wiped, replaced or restored.*zk-elect explain.*Fix: /s.test(fix);
+  const mustCompare = lost.length > 0 && /wiped, replaced or restored.*zk-elect diagnose.*Fix: /s.test(fix);
   const first = mustCompare ? compareData(disks) : [...running, ...parseStarted(fix)];
 
   const worstFirst = [...lost, ...sidsWith(disks, "stale"), ...sidsWith(disks, "current")];

@@ -24,7 +24,7 @@ function editLogs(name: string, edit: (log: string) => string): Files {
   return Object.fromEntries(Object.entries(readSpecialLogs(name)).map(([file, log]) => [file, edit(log)]));
 }
 
-const warning = "Caution: if a server was wiped, replaced or restored, or lost data files";
+const warning = "If any server was wiped, replaced or restored, or lost data files";
 const outage = readSpecialLogs("older-copy");
 
 describe("the caution about a wiped server", () => {
@@ -37,8 +37,20 @@ describe("the caution about a wiped server", () => {
   ]);
 
   test("has its own paragraph before the first fix, and points to the comparison of the data", async () => {
-    expect(await print(outage)).toMatch(/\n- Caution: .*zk-elect explain.*\n- Fix: Start S1 and S2\.\n/);
-    expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect explain.*\n- .{2,4}：启动 S1、S2。\n/);
+    expect(await print(outage)).toMatch(/\n- Caution: .*zk-elect diagnose.*\n- Fix: Start S1 and S2\.\n/);
+    expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect diagnose.*\n- .{2,4}：启动 S1、S2。\n/);
+  });
+
+  test("begins with a copy, names the absent voter if there is a leader, and ends with the usual case", async () => {
+    expect(await print(outage)).toContain("- Caution: before you start or repair a server, copy its version-2 folders");
+    expect(await print(readSpecialLogs("restored-and-elected"))).toMatch(
+      /- Caution: before you start or repair S2, copy its version-2 .* If not, go on with the fix\.\n/,
+    );
+  });
+
+  test("stands at the start of the voter, and not under an earlier finding", async () => {
+    const report = await print(readLogs("fixtures/special-logs/promoted-in-turn"));
+    expect(report).toMatch(/given twice.*- Fix: You can leave out the copy.*- Caution: [^\n]*\n- Fix: Start S1/s);
   });
 
   test("is inside the first annotation for GitHub", async () => {
@@ -103,12 +115,12 @@ describe("the caution about a wiped server", () => {
       "diagnose",
       "promoted-in-turn",
     ]);
-    expect(out.replace(/\s+/g, " ")).toMatch(/Caution: if a server was wiped.*Start S1/);
+    expect(out.replace(/\s+/g, " ")).toMatch(/Caution: before you start or repair.*Start S1/);
   });
 
   test("is given if only a status response shows the leader", async () => {
     const files = { "zk1.log": withoutMyid(1), "zk2/srvr.txt": "Zookeeper version: 3.8.0\nMode: leader\n" };
-    expect(await print(files)).toMatch(/Caution: if a server was wiped.*start S1/s);
+    expect(await print(files)).toMatch(/Caution: before you start or repair.*start S1/s);
   });
 
   test("is given for each ensemble", async () => {
@@ -156,7 +168,7 @@ describe("while there is a leader, the caution", () => {
   const elected = readSpecialLogs("restored-and-elected");
   const select = (logs: Files, sids: readonly number[]) =>
     Object.fromEntries(Object.entries(logs).filter(([file]) => sids.some((sid) => file.endsWith(`${sid}.log`))));
-  const beforeStart = /Caution: if a server was wiped.*\n- Fix: Start S2/;
+  const beforeStart = /Caution: before you start or repair.*\n- Fix: Start S2/;
 
   test.each([
     [[1, 2, 3]],
@@ -184,7 +196,7 @@ describe("while there is a leader, the caution", () => {
     "with-reconfigured-members",
   ])("is left out after a plain crash of a leader that the electors joined late, in %s", async (name) => {
     expect(await print(readLogs(`fixtures/logs/${name}`))).toMatch(
-      /^(?!.*Caution: if a server was wiped).*Fix: .*start S\d/is,
+      /^(?!.*Caution: before you start or repair).*Fix: .*start S\d/is,
     );
   });
 
@@ -323,7 +335,7 @@ describe("while there is a leader, the caution", () => {
         "zk2.log": logOf(2, ...startsFirst(2), ...looks(90, 2, "0x200000009"), ...timeouts),
         "zk3.log": logOf(3, ...afterVotes(3)),
       };
-      expect(await print(files)).toMatch(/Caution: if a server was wiped.*\n- Fix: /);
+      expect(await print(files)).toMatch(/Caution: before you start or repair.*\n- Fix: /);
     });
   });
 

@@ -229,7 +229,7 @@ describe("a line is read whole, and with the later lines", () => {
     const ahead = "java.io.IOException: Follower is ahead of the leader (has a later activated configuration)";
     const report = await reportOf({ "zk1.log": logOf(1, handlerError(0, ahead)) });
     expect(report).toMatch(/later version of the member list than leader S1.*zoo\.cfg\.dynamic/);
-    expect(report).not.toMatch(/newer data|version-2/);
+    expect(report).not.toMatch(/newer data|Fix: .*version-2/);
   });
 
   test("a server that later leads is not still looking", async () => {

@@ -83,7 +83,7 @@ async function report(files: Logs): Promise<string> {
 
 const start = /Fix:.*(?<!not )\bstart (?:at least \d of )?S\d/is;
 const safeguard =
-  /Caution: if a server was wiped|[Ss]tart order|First follow the fix in this report that saves the data/;
+  /Caution: before you start or repair|[Ss]tart order|First follow the fix in this report that saves the data/;
 
 describe("a report advises a start only after the caution, or with a start order", () => {
   test.each(sample(recordings))("for the tails and subsets of $name", { timeout: 300_000 }, async ({ read }) => {

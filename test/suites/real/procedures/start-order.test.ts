@@ -55,19 +55,27 @@ async function expectOrderKeeps(deployment: Deployment, report: string, nodes: T
   expect(await diagnose(deployment)).not.toContain("Start order:");
 }
 
-/** For a loss that the logs do not show. Returns what `explain` prints for the data folders. */
+/** For a loss that the logs do not show. Returns what `diagnose` prints for the data folders. */
 async function followCaution(deployment: Deployment, fix: RegExp): Promise<string> {
   const report = (await diagnose(deployment)).replace(/\s+/g, " ");
   expect(report).not.toContain("Start order:");
   const [beforeFix, firstFix] = report.split("Fix: ");
-  expect(beforeFix).toMatch(/Caution: if a server was wiped.* run zk-elect explain on all data folders/);
+  expect(beforeFix).toMatch(/Caution: before you start .* data folders of all servers to zk-elect diagnose/);
   expect(firstFix).toMatch(fix);
-  await diagnoseCopies(deployment, "explain");
-  return deployment.reportOnCopies;
+  return compareFolders(deployment, "diagnose");
+}
+
+async function compareFolders(deployment: Deployment, command: string): Promise<string> {
+  await diagnoseCopies(deployment, command);
+  return deployment.reportOnCopies.replace(/\n {5,}/g, " ");
 }
 
 async function expectCautionKeeps(deployment: Deployment, fix: RegExp, nodes: Tree): Promise<void> {
-  const comparison = (await followCaution(deployment, fix)).replace(/\s+/g, " ");
+  const report = await followCaution(deployment, fix);
+  if (report.includes("Start order:")) return expectOrderKeeps(deployment, report, nodes);
+  // An order that needs a caveat is left to `explain`.
+  expect(report).toMatch(/which servers must start first:.* explain zk1 zk2 zk3/s);
+  const comparison = (await compareFolders(deployment, "explain")).replace(/\s+/g, " ");
   const [, stop = comparison, ...starts] =
     /(Stop .*?\.) (Start only .*?\.) (Wait for a leader\.) (Then start .*?\.)/.exec(comparison) ?? [];
   await performSteps(deployment, [stop]);
@@ -75,6 +83,13 @@ async function expectCautionKeeps(deployment: Deployment, fix: RegExp, nodes: Tr
   await performSteps(deployment, starts);
   await expectEverywhere(deployment, nodes);
   await expectNoFurtherRepair(deployment);
+}
+
+/** If every start order loses writes, the report on the folders names the command that prints the rebuild. */
+async function expectRebuildKeeps(deployment: Deployment, report: string, nodes: Tree): Promise<void> {
+  expect(report).toMatch(/Do not start a stopped server yet.* explain zk1 zk2 zk3/s);
+  await performSteps(deployment, listSteps(await compareFolders(deployment, "explain"), "    1. "));
+  await expectEverywhere(deployment, nodes);
 }
 
 /** Leaves S1 stale, and S3 with a backup from before the last writes. Only S2 has those. */
@@ -112,9 +127,21 @@ test("no write is lost if a restored voter has already helped to elect a leader"
   const deployment = await Deployment.create(3);
   const nodes = await restoreBackup(deployment);
   await deployment.serve([1, 3]);
-  const comparison = await followCaution(deployment, /^Start S2/);
-  await performSteps(deployment, listSteps(comparison.replace(/\n {5,}/g, " "), "    1. "));
-  await expectEverywhere(deployment, nodes);
+  await expectRebuildKeeps(deployment, await followCaution(deployment, /^Start S2/), nodes);
+});
+
+test("the copy that the caution asks for brings the writes back, if the operator knew of no restore", async () => {
+  const deployment = await Deployment.create(3);
+  const nodes = await restoreBackup(deployment);
+  await deployment.serve([1, 3]);
+  expect(await diagnose(deployment)).toContain("Caution: before you start or repair S2, copy its version-2");
+  const copy = deployment.copyData(2);
+  await deployment.serve();
+  expect(await deployment.readTree(2)).not.toEqual(nodes);
+
+  await deployment.stop();
+  deployment.replaceData(2, copy);
+  await expectRebuildKeeps(deployment, await compareFolders(deployment, "diagnose"), nodes);
 });
 
 test("a killed follower is reported without a caution, although the others log nothing more", async () => {

@@ -170,7 +170,7 @@ export const messages = {
     fix: ({ severity, inputs }, _, { hasStartOrder }) => {
       const explain = command(formatShellCommand(["explain", ...inputs]));
       if (severity === "warning")
-        return advice`Do not start a stopped ensemble yet. See which writes are lost, and whether you can keep them:\n${explain}`;
+        return advice`Do not start a stopped server yet. See which writes are lost, and whether you can keep them:\n${explain}`;
       if (hasStartOrder) return advice`Follow the start order below. To see what another order would lose:\n${explain}`;
       return advice`Before you start a stopped ensemble, see which servers must start first:\n${explain}`;
     },

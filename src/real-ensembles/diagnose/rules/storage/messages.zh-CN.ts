@@ -116,7 +116,8 @@ export const messages = {
       ].join(""),
     fix: ({ severity, inputs }, _, { hasStartOrder }) => {
       const explain = command(formatShellCommand(["explain", ...inputs]));
-      if (severity === "warning") return advice`先不要启动已停机的集群。查看哪些写入会丢失，以及能否保住：\n${explain}`;
+      if (severity === "warning")
+        return advice`先不要启动已停止的服务器。查看哪些写入会丢失，以及能否保住：\n${explain}`;
       if (hasStartOrder) return advice`按下面的启动顺序操作。查看其他顺序会丢失哪些写入：\n${explain}`;
       return advice`启动已停机的集群之前，先查看哪些服务器必须先启动：\n${explain}`;
     },
