@@ -13,3 +13,12 @@ test.each([
   const { out } = await runIn(".", ["diagnose", path, "--lang", language]);
   expect(withoutSpaces(out)).toContain(withoutSpaces(warning));
 });
+
+test.each([
+  ["en", "Follow the steps of the other rebuild in this report, with S3 as the source."],
+  ["zh-CN", "按本报告中另一处重建的步骤操作，以 S3 为数据来源。"],
+])("two fixes that need the same rebuild print its steps once: %s", async (language, reference) => {
+  const { out } = await runIn(".", ["diagnose", "fixtures/logs/wiped-majority", "--lang", language]);
+  expect(out.match(/Get-FileHash/g)).toHaveLength(1);
+  expect(withoutSpaces(out)).toContain(withoutSpaces(reference));
+});
