@@ -145,8 +145,11 @@ export function describeHiddenLoss(
   const observers = members.sids.filter((sid) => !participants.includes(sid));
   const mayHaveData = (sid: number) => !isKnownEmpty(sid, facts);
   // One log may name no other voter.
-  if (!hasLeader(facts)) return participants.some(mayHaveData) || participants.length < 2 ? { mayHideLoss: { observers } } : {};
-  const absent = listMayReturn(facts, findings, rules).filter((sid) => mayHaveData(sid) && !isReturnProvenSafe(sid, facts));
+  if (!hasLeader(facts))
+    return participants.some(mayHaveData) || participants.length < 2 ? { mayHideLoss: { observers } } : {};
+  const absent = listMayReturn(facts, findings, rules).filter(
+    (sid) => mayHaveData(sid) && !isReturnProvenSafe(sid, facts),
+  );
   return absent.length > 0 ? { mayHideLoss: { observers, absent: sortUnique(absent) } } : {};
 }
 

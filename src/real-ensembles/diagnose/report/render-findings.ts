@@ -90,7 +90,11 @@ export class FindingWriter {
     const fix = cautioned && this.#fixes.get(cautioned);
     if (!fix) return [...blocks];
     const caution = describeLossCaution(diagnosis, this.#messages);
-    return blocks.toSpliced(blocks.indexOf(fix), 0, { kind: "entry", text: wordAdvice(caution), commands: commandsOf(caution) });
+    return blocks.toSpliced(blocks.indexOf(fix), 0, {
+      kind: "entry",
+      text: wordAdvice(caution),
+      commands: commandsOf(caution),
+    });
   }
 }
 

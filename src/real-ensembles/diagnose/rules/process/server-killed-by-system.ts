@@ -72,51 +72,58 @@ export const killedRule: Rule<"killed"> = {
 const transientKillers: ReadonlySet<Killer> = new Set(["memory", "signal"]);
 
 function findKills(facts: Facts, { settle }: EarlierFindings): FindingOf<"killed">[] {
-  const { kills, logs } = facts;
-  const { isSeen } = determineLeadership(facts);
-  const reported = kills.map((kill) => {
-    // A kill message may not name the server. If its file also contains one server's log, assume that server.
-    const { file } = kill.evidence;
-    const own = kill.name === undefined ? logs.filter(({ first }) => first.file === file) : [];
-    const listed =
-      kill.name === undefined ? kills.filter(({ by, evidence }) => by === "itself" && evidence.file === file) : [];
-    const [{ sid = kill.sid } = {}, ...others] = own.length > 0 ? own : listed;
-    return { ...kill, sid: others.length === 0 && sid !== undefined && isKnownSid(sid) ? sid : undefined };
+  const kills = facts.kills.map((kill) => ({ ...kill, sid: findKilledSid(kill, facts) }));
+  const keyOf = (kill: SystemKill) => {
+    const severity = settle([toFinding([kill], facts)])[0]?.severity;
+    const pod = findPod(kill, facts);
+    const place = pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
+    return `${findKiller(kill, facts)} ${severity} ${place}`;
+  };
+  return groupBy(kills, keyOf).map((group) => toFinding(group, facts));
+}
+
+/** A kill message may not name the server. If its file also contains one server's log, assume that server. */
+function findKilledSid(kill: SystemKill, { kills, logs }: Facts): number | undefined {
+  const { file } = kill.evidence;
+  const own = kill.name === undefined ? logs.filter(({ first }) => first.file === file) : [];
+  const listed =
+    kill.name === undefined ? kills.filter(({ by, evidence }) => by === "itself" && evidence.file === file) : [];
+  const [{ sid = kill.sid } = {}, ...others] = own.length > 0 ? own : listed;
+  return others.length === 0 && sid !== undefined && isKnownSid(sid) ? sid : undefined;
+}
+
+function findKiller({ by }: SystemKill, { kills }: Facts): Killer {
+  if (by !== "crashed") return by;
+  const isEmulated = kills.some((kill) => kill.by === "emulated" || /^qemu/.test(kill.evidence.text));
+  return isEmulated ? "emulated" : by;
+}
+
+/** Some kill messages have only the pod's name. */
+function findPod({ pod, name }: SystemKill, { kills }: Facts): SystemKill["pod"] {
+  return pod ?? kills.find((other) => other.pod && other.pod.name === name)?.pod;
+}
+
+function toFinding(group: readonly [SystemKill, ...SystemKill[]], facts: Facts): FindingOf<"killed"> {
+  const by = findKiller(group[0], facts);
+  const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
+  const sids = sortUnique(group.flatMap(({ sid }) => sid ?? []));
+  const hasLastMessage = by === "itself" || by === "uncalled";
+  const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
+  const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
+  const [code = null] = codes.size === 1 ? codes : [];
+  // An image built for another CPU usually works under emulation, just slowly.
+  const isOnlySlow = by === "emulated" && !facts.kills.some((kill) => kill.by === "crashed");
+  const [unit, ...others] = new Set(group.map((kill) => kill.unit));
+  return findingFromFiles(isOnlySlow ? "note" : "error", sids, evidence, {
+    kind: "killed",
+    by,
+    restarts: restarts === 0 ? null : restarts,
+    code,
+    ...(unit !== undefined && others.length === 0 && { unit }),
+    pod: firstPodName(group),
+    // The pod list may be older or newer than logs that show a working leader.
+    ensemble: determineLeadership(facts).isSeen ? null : countReadyPods(findPod(group[0], facts), facts),
   });
-  const isCrashed = reported.some(({ by }) => by === "crashed");
-  const isEmulated = reported.some(({ by, evidence }) => by === "emulated" || /^qemu/.test(evidence.text));
-  const causeOf = ({ by }: SystemKill) => (by === "crashed" && isEmulated ? "emulated" : by);
-  // Some kill messages have only the pod's name.
-  const podOf = ({ pod, name }: SystemKill) =>
-    pod ?? reported.find((other) => other.pod && other.pod.name === name)?.pod;
-  const placeOf = (kill: SystemKill) => {
-    const pod = podOf(kill);
-    return pod?.ensemble ? `${pod.namespace}/${workloadOf(pod.name)}` : "";
-  };
-  const toFinding = (group: readonly [SystemKill, ...SystemKill[]]): FindingOf<"killed"> => {
-    const by = causeOf(group[0]);
-    const restarts = Math.max(...group.map((kill) => kill.restarts ?? 0));
-    const sids = sortUnique(group.flatMap(({ sid }) => sid ?? []));
-    const hasLastMessage = by === "itself" || by === "uncalled";
-    const evidence = group.flatMap((kill) => [...(hasLastMessage && kill.said ? [kill.said] : []), kill.evidence]);
-    const codes = new Set(by === "itself" ? group.map((kill) => kill.code) : []);
-    const [code = null] = codes.size === 1 ? codes : [];
-    // An image built for another CPU usually works under emulation, just slowly.
-    const severity = by === "emulated" && !isCrashed ? "note" : "error";
-    const [unit, ...others] = new Set(group.map((kill) => kill.unit));
-    return findingFromFiles(severity, sids, evidence, {
-      kind: "killed",
-      by,
-      restarts: restarts === 0 ? null : restarts,
-      code,
-      ...(unit !== undefined && others.length === 0 && { unit }),
-      pod: firstPodName(group),
-      // The pod list may be older or newer than logs that show a working leader.
-      ensemble: isSeen ? null : countReadyPods(podOf(group[0]), facts),
-    });
-  };
-  const severityOf = (kill: SystemKill) => settle([toFinding([kill])])[0]?.severity;
-  return groupBy(reported, (kill) => `${causeOf(kill)} ${severityOf(kill)} ${placeOf(kill)}`).map(toFinding);
 }
 
 function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
