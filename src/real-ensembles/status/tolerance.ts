@@ -1,5 +1,5 @@
 /** Counts how many more voters may fail. */
-import { majorityOf } from "../../core/trace/cluster/quorum.ts";
+import { countFailuresToLoseQuorum, majorityOf } from "../../core/trace/cluster/quorum.ts";
 import {
   type EnsembleView,
   findRivalFiles,
@@ -43,18 +43,4 @@ function countSpareInRivalFiles(view: EnsembleView): number[] {
 function countSpare(members: readonly Member[], { leader, followers }: EnsembleView): number {
   const serving = new Set([leader, ...followers].map((report) => report?.sid));
   return countFailuresToLoseQuorum(members.filter(isVoter), (sid) => serving.has(sid)) - 1;
-}
-
-/** The fewest failures that break a quorum with groups and weights (QuorumHierarchical.containsQuorum). */
-export function countFailuresToLoseQuorum(voters: readonly Member[], isUp: (sid: number) => boolean): number {
-  const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
-  const weightsOf = (members: readonly Member[]) => members.map(({ weight = 1 }) => weight);
-  const failuresByGroup = [...new Set(voters.map(({ group }) => group))].flatMap((id) => {
-    const group = voters.filter((voter) => voter.group === id);
-    const total = sum(weightsOf(group));
-    const up = weightsOf(group.filter(({ sid }) => isUp(sid))).sort((a, b) => b - a);
-    return total > 0 ? up.filter((_, failed) => 2 * sum(up.slice(failed)) > total).length : [];
-  });
-  const groupsToLose = failuresByGroup.length - majorityOf(failuresByGroup.length) + 1;
-  return sum(failuresByGroup.sort((a, b) => a - b).slice(0, groupsToLose));
 }

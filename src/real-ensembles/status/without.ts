@@ -4,6 +4,7 @@ import { InputError } from "../../core/errors/input-error.ts";
 import { quote, summarizeSids } from "../../core/errors/quote-value.ts";
 import { parseSidList } from "../../core/scenario/flags/parse-flags.ts";
 import { splitList } from "../../core/text/split-list.ts";
+import { countFailuresToLoseQuorum } from "../../core/trace/cluster/quorum.ts";
 import { parseTargets } from "./addresses.ts";
 import {
   areAbsentVotersDown,
@@ -19,7 +20,6 @@ import type { StatusDocument, StopAnswer, StopDoubt } from "./json-types.ts";
 import { findDifferingLines, formatHost, haveSameQuorums } from "./member-lists.ts";
 import { isVoter, type Membership } from "./members.ts";
 import { isServing, type ServerReport } from "./query-servers.ts";
-import { countFailuresToLoseQuorum } from "./tolerance.ts";
 
 /** A sid or an address. */
 export type ServerName = number | string;

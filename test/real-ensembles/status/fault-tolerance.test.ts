@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { QuorumVerifier } from "../../../src/core/election/quorum.ts";
-import { countFailuresToLoseQuorum } from "../../../src/real-ensembles/status/tolerance.ts";
+import { countFailuresToLoseQuorum } from "../../../src/core/trace/cluster/quorum.ts";
 import { runs } from "../../support/property-runs.ts";
 
 const server = fc.record({ group: fc.integer({ min: 1, max: 3 }), weight: fc.nat(3), isUp: fc.nat(4).map(Boolean) });

@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../lists.ts";
-import type { TraceCluster } from "../format/events.ts";
+import type { TraceCluster, TraceServer } from "../format/events.ts";
 
 /** The number of votes in favour of a server, compared with the number that a quorum needs. */
 export interface Support {
@@ -117,4 +117,20 @@ export function listHeavyVoters(servers: TraceCluster["servers"]): { sids: numbe
     sids: sidsOf(same),
     weight: same[0].weight ?? 1,
   }));
+}
+
+type Voter = Pick<TraceServer, "sid" | "group" | "weight">;
+
+/** The fewest failures that break a quorum with groups and weights (QuorumHierarchical.containsQuorum). */
+export function countFailuresToLoseQuorum(voters: readonly Voter[], isUp: (sid: number) => boolean): number {
+  const sum = (numbers: readonly number[]) => numbers.reduce((total, number) => total + number, 0);
+  const weightsOf = (members: readonly Voter[]) => members.map(({ weight = 1 }) => weight);
+  const failuresByGroup = [...new Set(voters.map(({ group }) => group))].flatMap((id) => {
+    const group = voters.filter((voter) => voter.group === id);
+    const total = sum(weightsOf(group));
+    const up = weightsOf(group.filter(({ sid }) => isUp(sid))).sort((a, b) => b - a);
+    return total > 0 ? up.filter((_, failed) => sum(up.slice(failed)) >= majorityOf(total)).length : [];
+  });
+  const groupsToLose = failuresByGroup.length - majorityOf(failuresByGroup.length) + 1;
+  return sum(failuresByGroup.sort((a, b) => a - b).slice(0, groupsToLose));
 }

@@ -1,4 +1,5 @@
 import { isLoopback, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
+import { majorityOf } from "../../../core/trace/cluster/quorum.ts";
 import { type ConfigFile, type ConfigLine, findConfigOwner } from "../evidence/zoo-cfg.ts";
 import { findConfigReleases } from "../facts/config-releases.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../facts/facts.ts";
@@ -48,9 +49,16 @@ export function checkEnsembleSize(config: ConfigFile, sids: readonly number[]): 
   if (participants < 3 && (pods ? participants : config.servers.size) > 1) {
     return [findingFromFiles("warning", sids, evidence, { kind: "tiny-ensemble", participants })];
   }
-  return participants % 2 === 0
-    ? [findingFromFiles("warning", sids, evidence, { kind: "even-ensemble", participants })]
-    : [];
+  if (participants % 2 !== 0) return [];
+  const need = majorityOf(participants);
+  return [
+    findingFromFiles("warning", sids, evidence, {
+      kind: "even-ensemble",
+      participants,
+      need,
+      mayFail: participants - need,
+    }),
+  ];
 }
 
 /** If `peerType` contradicts the server's own line, the line wins (QuorumPeerConfig.setupPeerType). */

@@ -43,6 +43,8 @@ export interface ListedPod {
   readonly name: string;
   /** Null if the output is filtered or lists only this pod. */
   readonly ensemble: PodEnsemble | null;
+  /** The names of the pods that `ensemble` counts as ready. */
+  readonly readyPods: readonly string[];
 }
 
 const transientState =
@@ -93,11 +95,12 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
   return new Map(
     ensembles.flatMap((group) => {
       const last = new Map(group.map((one) => [one.name, one]));
-      const ready = [...last.values()].filter((one) => one.isReady).length;
+      const readyPods = [...last.values()].filter((one) => one.isReady).map(({ name }) => name);
+      const ready = readyPods.length;
       const isKnown = last.size > 1 && group.every((one) => one.isWhole);
       return group.map(({ at, namespace, name }): [number, ListedPod] => [
         at,
-        { namespace, name, ensemble: isKnown ? { namespace: namespace ?? "", ready, of: last.size } : null },
+        { namespace, name, readyPods, ensemble: isKnown ? { namespace: namespace ?? "", ready, of: last.size } : null },
       ]);
     }),
   );

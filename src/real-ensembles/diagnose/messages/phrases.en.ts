@@ -75,7 +75,7 @@ export const countSupport = (support: Support) =>
 
 /** Returns "" if no server is absent, or the quorum is unknown. */
 function quorumStateText(names: Names, standing: QuorumState): string {
-  const { without, left, support, mayBeRemoved, unseen, elsewhere, leader } = standing;
+  const { without, left, support, mayFail, mayBeRemoved, unseen, elsewhere, leader } = standing;
   if (without.length === 0 || unseen) return "";
   if (mayBeRemoved) return doubtfulQuorumText(names, mayBeRemoved, standing);
   if (support.guessed) return "";
@@ -86,7 +86,6 @@ function quorumStateText(names: Names, standing: QuorumState): string {
       : `${minority} However, ${names.of(elsewhere)} ${pluralForm(elsewhere, "has a leader, and keeps", "have a leader, and keep")} serving clients.`;
   }
   const { have, need, of, unit } = support;
-  const spare = have - need;
   const stillQuorum = `${names.of(left)} still ${pluralForm(left, "has", "have")} a quorum`;
   if (unit === "groups") {
     if (!isQuorum(support))
@@ -95,9 +94,9 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   }
   if (!isQuorum(support))
     return `${have === 0 ? "No voting server is" : `Only ${names.of(left)} ${pluralForm(left, "is", "are")}`} left, but a quorum needs ${need} of the ${of} voting servers. The ensemble cannot serve clients.`;
-  if (spare === 0)
+  if (mayFail === 0)
     return `${names.of(left)} ${pluralForm(left, "is", "are")} just enough for a quorum, so the next failure stops the ensemble.`;
-  return `${stillQuorum}, and can tolerate ${plural(spare, "more failure")}.`;
+  return `${stillQuorum}, and can tolerate ${plural(mayFail, "more failure")}.`;
 }
 
 function doubtfulQuorumText(names: Names, doubtful: readonly number[], { noSpare }: QuorumState): string {

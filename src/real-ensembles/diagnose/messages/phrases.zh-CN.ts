@@ -60,7 +60,7 @@ export function repetition(finding: Finding): string {
 }
 
 function quorumStateText(names: Names, standing: QuorumState): string {
-  const { without, left, support, mayBeRemoved, unseen, elsewhere, leader } = standing;
+  const { without, left, support, mayFail, mayBeRemoved, unseen, elsewhere, leader } = standing;
   if (without.length === 0 || unseen) return "";
   if (mayBeRemoved) return doubtfulQuorumText(names, mayBeRemoved, standing);
   if (support.guessed) return "";
@@ -71,7 +71,6 @@ function quorumStateText(names: Names, standing: QuorumState): string {
       : `${few}。不过 ${names.of(elsewhere)} 有 Leader，仍在提供服务`;
   }
   const { have, need, of: all, unit } = support;
-  const spare = have - need;
   if (unit === "groups") {
     if (!isQuorum(support))
       return `没有 ${names.of(without)}，${all} 个分组（group.N）中只有 ${have} 个可用，需要 ${need} 个，集群无法提供服务`;
@@ -79,8 +78,8 @@ function quorumStateText(names: Names, standing: QuorumState): string {
   }
   if (!isQuorum(support))
     return `${all} 台中${have === 0 ? "一台也不剩" : `只剩 ${names.of(left)}`}，需要 ${need} 台，集群无法提供服务`;
-  if (spare === 0) return `${names.of(left)} 刚好过半，再有一台出故障，集群就停止服务`;
-  return `${names.of(left)} 仍然过半，还能再容忍 ${spare} 台故障`;
+  if (mayFail === 0) return `${names.of(left)} 刚好过半，再有一台出故障，集群就停止服务`;
+  return `${names.of(left)} 仍然过半，还能再容忍 ${mayFail} 台故障`;
 }
 
 function doubtfulQuorumText(names: Names, doubtful: readonly number[], { noSpare }: QuorumState): string {

@@ -6,6 +6,8 @@ export interface QuorumState {
   /** The ids of the voting servers that can still count towards a quorum despite the problem. */
   readonly left: readonly number[];
   readonly support: Support;
+  /** How many more of the servers in `left` may fail, whichever they are. 0 if they are no quorum. */
+  readonly mayFail: number;
   /** The voters that may no longer be members, if the logs leave that open. `support` still counts them. */
   readonly mayBeRemoved?: readonly number[];
   /**

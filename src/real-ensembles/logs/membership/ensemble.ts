@@ -1,4 +1,5 @@
 import { sidsOf, sortUnique } from "../../../core/lists.ts";
+import { majorityOf } from "../../../core/trace/cluster/quorum.ts";
 import type { LogRecord } from "../records.ts";
 import { type OrderedRecord, sortByTime } from "../server-states/timed-record.ts";
 import { findZeroWeightServers, type Member, Members } from "./members.ts";
@@ -57,7 +58,7 @@ export function inferEnsemble(
 /** Whether a leader's quorum was no majority of all the servers that were ever members. */
 function hasSmallQuorum(records: readonly LogRecord[], count: number): boolean {
   return records.some(
-    ({ entry }) => entry.kind === "quorum" && entry.sids.length > 0 && 2 * entry.sids.length <= count,
+    ({ entry }) => entry.kind === "quorum" && entry.sids.length > 0 && entry.sids.length < majorityOf(count),
   );
 }
 

@@ -1,3 +1,4 @@
+import { majorityOf } from "../../../core/trace/cluster/quorum.ts";
 import type { PeerState } from "../../../core/trace/format/events.ts";
 import type { LogRecord } from "../records.ts";
 import type { OwnList, ProvenList, VoterLists } from "./voter-lists.ts";
@@ -78,6 +79,6 @@ export class SplitLists {
     const hasLeft = (sid: number) => this.#states.has(sid) && this.#states.get(sid) !== "FOLLOWING";
     const others = this.#lists.votersIn(list).filter((sid) => sid !== leader);
     const followers = others.filter((sid) => !without.includes(sid) && !this.#lists.isLost(sid) && !hasLeft(sid));
-    return 2 * (followers.length + 1) > others.length + 1;
+    return followers.length + 1 >= majorityOf(others.length + 1);
   }
 }

@@ -1,4 +1,5 @@
 import { pushAll } from "../../../core/lists.ts";
+import { majorityOf } from "../../../core/trace/cluster/quorum.ts";
 import type { PeerState } from "../../../core/trace/format/events.ts";
 import type { Entry, LogRecord } from "../records.ts";
 import { outOfOrderMs } from "./timed-record.ts";
@@ -291,7 +292,7 @@ class StateInference {
 
   #majority(): number | undefined {
     const [leader, count] = this.#topCandidate();
-    return count > this.#maxMinorityCount && 2 * count > this.#voters.size ? leader : undefined;
+    return count > this.#maxMinorityCount && count >= majorityOf(this.#voters.size) ? leader : undefined;
   }
 
   #topCandidate(): [leader: number | undefined, count: number] {

@@ -12,6 +12,11 @@ const cannotBindSample = (
   why: "in-use" | "foreign" | "unresolved" | "denied" | "other",
 ) => ({ kind: "cannot-bind", port, address: "/10.0.0.1:2888", inUse: why === "in-use", why }) as const;
 
+function podEnsemble(namespace: string, ready: number, of: number) {
+  const support = { unit: "votes", have: ready, need: of === 2 ? 2 : 3, of } as const;
+  return { namespace, ready, of, standing: { support, mayFail: Math.max(0, ready - support.need) } };
+}
+
 export const processSamples: readonly Detail[] = [
   { ...cannotBindSample("client", "in-use"), holder: "java (PID 1874)" },
   { kind: "myid-missing", cut: false, swept: true },
@@ -66,7 +71,7 @@ export const processSamples: readonly Detail[] = [
         (by) =>
           ({
             ...{ kind: "killed", by, restarts: 9, code: null, pod: "zk-1 -n kafka" },
-            ensemble: { namespace, ready, of: ready === 1 ? 2 : 5 },
+            ensemble: podEnsemble(namespace, ready, ready === 1 ? 2 : 5),
           }) as const,
       ),
     ),
@@ -180,7 +185,7 @@ export const addressAndStatusSamples: readonly Detail[] = [
       (ports) =>
         ({
           ...{ kind: "firewalled", by, hosts: ["hadoop102"], ports, open: [4999], callers: ports.slice(2), peers: [] },
-          standing: { without: [], left: [1, 2, 3], support: fullSupport, elsewhere: [], leader: null },
+          standing: { without: [], left: [1, 2, 3], support: fullSupport, mayFail: 1, elsewhere: [], leader: null },
         }) as const,
     ),
   ),
@@ -194,7 +199,14 @@ export const addressAndStatusSamples: readonly Detail[] = [
       callers: [1],
       peers: [2, 3],
     },
-    standing: { without: [2, 3], left: [1], support: { ...fullSupport, have: 1 }, elsewhere: [], leader: null },
+    standing: {
+      without: [2, 3],
+      left: [1],
+      support: { ...fullSupport, have: 1 },
+      mayFail: 0,
+      elsewhere: [],
+      leader: null,
+    },
   },
   { kind: "not-listening", hosts: ["hadoop102"], ports: [2181], isUp: false },
   { kind: "not-listening", hosts: [], ports: [3888], isUp: true },
@@ -257,8 +269,9 @@ export const addressAndStatusSamples: readonly Detail[] = [
   { kind: "no-answer", hosts: [], ports: [], blocked: false },
   { kind: "not-ready", hosts: [] },
   { kind: "not-ready", hosts: ["zookeeper-7d9f8b6c5-x2k9z"] },
-  { kind: "followers-missing", host: "db7.example", synced: 2, voters: 5 },
-  { kind: "followers-missing", host: "", synced: 3, voters: 5 },
+  { kind: "followers-missing", host: "db7.example", synced: 2, voters: 5, mayFail: 0 },
+  { kind: "followers-missing", host: "", synced: 3, voters: 5, mayFail: 1 },
+  { kind: "followers-missing", host: "", synced: 3, voters: 5, mayFail: 0, isLowerBound: true },
   { kind: "client-ahead", seen: "0x500000001", own: "0x300000001" },
   { kind: "client-ahead", seen: "0x500000000", own: "0x400000001", begun: true },
   { kind: "client-ahead", seen: "0x3f1", own: "0x6b", alone: true },

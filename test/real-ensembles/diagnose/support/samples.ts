@@ -10,6 +10,7 @@ const votes = (have: number, left: number[]) =>
     without: [3],
     left,
     support: { unit: "votes", have, need: 2, of: 3 },
+    mayFail: Math.max(0, have - 2),
     elsewhere: have < 2 ? [2, 3] : [],
     leader: have === 1 ? 3 : null,
   }) as const;
@@ -18,6 +19,7 @@ const groups = (have: number) =>
     without: [3],
     left: [1, 2],
     support: { unit: "groups", have, need: 2, of: 3 },
+    mayFail: 0,
     elsewhere: [],
     leader: null,
   }) as const;
@@ -620,7 +622,7 @@ const details: readonly Detail[] = [
   ),
   { kind: "tiny-ensemble", participants: 1 },
   { kind: "tiny-ensemble", participants: 2 },
-  { kind: "even-ensemble", participants: 4 },
+  { kind: "even-ensemble", participants: 4, need: 3, mayFail: 1 },
   { kind: "observer-votes" },
   { kind: "observer-untold" },
   { kind: "groupless", ids: [3] },

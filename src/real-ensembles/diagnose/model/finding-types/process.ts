@@ -151,6 +151,11 @@ export interface PodEnsemble {
   readonly namespace: string;
   readonly ready: number;
   readonly of: number;
+  /**
+   * The votes of the ready pods, and how many more of them may fail, whichever they are. Absent if the servers do not all
+   * count alike, and the input does not show which pod is which server.
+   */
+  readonly standing?: Pick<QuorumState, "support" | "mayFail">;
 }
 
 /** Programs that start and monitor a server. */

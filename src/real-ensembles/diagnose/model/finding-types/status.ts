@@ -38,6 +38,10 @@ export type StatusDetail =
       readonly host: string;
       readonly synced: number;
       readonly voters: number;
+      /** How many more voting servers may fail, whichever they are. */
+      readonly mayFail: number;
+      /** Present with groups or weights. The response names no follower, so `mayFail` assumes the worst choice. */
+      readonly isLowerBound?: true;
     }
   /**
    * A server does not answer a status command such as `srvr`. `ports` lists the ports that were tried. If `ports` is

@@ -10,7 +10,9 @@ export type TopologyDetail =
       readonly uses: readonly PortUse[];
       readonly lines?: readonly number[];
     }
-  | { readonly kind: "tiny-ensemble" | "even-ensemble"; readonly participants: number }
+  | { readonly kind: "tiny-ensemble"; readonly participants: number }
+  /** A quorum needs `need` of the voting servers, so `mayFail` of them may fail. */
+  | { readonly kind: "even-ensemble"; readonly participants: number; readonly need: number; readonly mayFail: number }
   /**
    * A server is configured as an observer in only one of the two places in zoo.cfg.
    * - `observer-votes`: `peerType=observer` is set, but the `server.N` line lacks `:observer`. The server still votes.

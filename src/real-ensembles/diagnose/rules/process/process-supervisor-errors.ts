@@ -1,4 +1,5 @@
 import { isLoopback } from "../../../../core/formats/hosts.ts";
+import { majorityOf } from "../../../../core/trace/cluster/quorum.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { SupervisorReport } from "../../evidence/processes/supervisors.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
@@ -56,8 +57,10 @@ function findQuorumGap(reports: readonly SupervisorReport[]) {
     const back = stop && log.slice(log.indexOf(stop)).find(({ event }) => event === "serves");
     return stop && back ? { stop, back } : [];
   });
-  const hasQuorumAt = (ms: number) =>
-    outages.filter(({ stop, back }) => msOf(stop) <= ms && ms < msOf(back)).length * 2 < logs.length;
+  const hasQuorumAt = (ms: number) => {
+    const stopped = outages.filter(({ stop, back }) => msOf(stop) <= ms && ms < msOf(back));
+    return logs.length - stopped.length >= majorityOf(logs.length);
+  };
   const stops = outages.map(({ stop }) => stop).sort(byTime);
   const returns = outages.map(({ back }) => back).sort(byTime);
   const from = stops.find((one) => !hasQuorumAt(msOf(one)));

@@ -3,11 +3,15 @@ import { isKnownSid } from "../../../logs/membership/member.ts";
 import { isBlockedByRefusedReconfig, mayConcern } from "../../analysis/causes.ts";
 import type { EarlierFindings, Rule } from "../../engine/rule.ts";
 import { workloadOf } from "../../evidence/pasted-text/container-names.ts";
+import type { ListedPod } from "../../evidence/pods.ts";
 import type { SystemKill } from "../../evidence/processes/system-kills.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import { serversListedOnHost } from "../../facts/hosts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
-import { type FindingOf, includesAll } from "../../model/finding.ts";
+import { Members } from "../../facts/membership.ts";
+import { type FindingOf, includesAll, includesAny } from "../../model/finding.ts";
 import type { Killer, PodEnsemble } from "../../model/finding-types/process.ts";
+import type { QuorumState } from "../../model/quorum-state.ts";
 
 export const killedRule: Rule<"killed"> = {
   kind: "killed",
@@ -126,10 +130,31 @@ function toFinding(group: readonly [SystemKill, ...SystemKill[]], facts: Facts):
   });
 }
 
-function countReadyPods(pod: SystemKill["pod"], { configs, members }: Facts): PodEnsemble | null {
-  const ensemble = pod?.ensemble;
-  const voters = configs.some(({ servers }) => servers.size > 0) ? members.participants.length : 0;
-  return ensemble ? { ...ensemble, of: Math.max(ensemble.of, voters) } : null;
+function countReadyPods(pod: ListedPod | undefined, facts: Facts): PodEnsemble | null {
+  if (!pod?.ensemble) return null;
+  const isListed = facts.configs.some(({ servers }) => servers.size > 0);
+  const of = Math.max(pod.ensemble.of, isListed ? facts.members.participants.length : 0);
+  const state =
+    (isListed ? assessByName(pod, pod.ensemble, facts) : undefined) ?? assessByCount(pod.ensemble.ready, of, facts);
+  if (!state) return { ...pod.ensemble, of };
+  return { ...pod.ensemble, of, standing: { support: state.support, mayFail: state.mayFail } };
+}
+
+/** Undefined unless the server list shows which pod is which server. */
+function assessByName({ name, readyPods }: ListedPod, { of }: PodEnsemble, facts: Facts): QuorumState | undefined {
+  const { members } = facts;
+  const sidsByPod = readyPods.map((pod) => serversListedOnHost(pod, facts));
+  // Observers often have a workload of their own, whose pods say nothing about the voters.
+  const hasVoters = of >= members.sids.length || includesAny(serversListedOnHost(name, facts), members.participants);
+  if (!hasVoters || sidsByPod.some((sids) => sids.length !== 1)) return undefined;
+  return members.standing(members.sids.filter((sid) => !sidsByPod.flat().includes(sid)));
+}
+
+/** Undefined unless every server has one vote. */
+function assessByCount(ready: number, of: number, { members }: Facts): QuorumState | undefined {
+  if (members.participants.length < members.sids.length || members.isHierarchical) return undefined;
+  const counted = Members.ofSize(of);
+  return counted.standing(counted.sids.slice(ready));
 }
 
 function firstPodName(kills: readonly SystemKill[]): string | null {

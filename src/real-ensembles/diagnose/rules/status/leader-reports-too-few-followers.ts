@@ -2,7 +2,7 @@ import { responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import type { StatusResponse } from "../../evidence/status-responses.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
-import type { Members } from "../../facts/membership.ts";
+import { Members } from "../../facts/membership.ts";
 import type { FindingOf } from "../../model/finding.ts";
 
 export const followersMissingRule: Rule<"followers-missing"> = {
@@ -23,8 +23,18 @@ function checkFollowerCount(
 ): FindingOf<"followers-missing">[] {
   const all = voters ?? members.participants.length;
   if (synced === null || synced >= all - 1) return [];
-  const sids = sid === undefined ? [] : [sid];
+  const voting = all === members.participants.length ? members : Members.ofSize(all);
+  const whole = voting.standing([]);
+  const missing = all - 1 - synced;
+  const mayFail = whole.support.guessed === "weights" ? 0 : Math.max(0, whole.mayFail - missing);
   return [
-    findingFromFiles("warning", sids, [evidence], { kind: "followers-missing", host, synced, voters: all } as const),
+    findingFromFiles("warning", sid === undefined ? [] : [sid], [evidence], {
+      kind: "followers-missing",
+      host,
+      synced,
+      voters: all,
+      mayFail,
+      ...(voting.isHierarchical && { isLowerBound: true }),
+    } as const),
   ];
 }

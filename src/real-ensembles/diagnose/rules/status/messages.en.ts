@@ -68,11 +68,11 @@ export const messages = {
       const who = sids.length === 0 && host !== "" ? `Leader ${host}` : capitalize(names.leader(sids[0]));
       return `${who} has ${plural(synced, "synchronized follower")}, but should have ${voters - 1}.`;
     },
-    effect: ({ synced, voters }) => {
-      const spare = synced + 1 - (Math.floor(voters / 2) + 1);
-      return spare > 0
-        ? `The ensemble can tolerate ${plural(spare, "more failure")}.`
-        : "If one more server fails, the ensemble stops serving clients.";
+    effect: ({ mayFail, isLowerBound }) => {
+      if (mayFail > 0) return `The ensemble can tolerate ${plural(mayFail, "more failure")}.`;
+      return isLowerBound
+        ? "With groups or weights, the next failure may stop the ensemble. That depends on which server fails."
+        : "If one more voting server fails, the ensemble stops serving clients.";
     },
     fix: () =>
       advice`Check each of the other servers with ${command("echo srvr | nc HOST 2181")}. Read the log of any server that is not a follower.`,

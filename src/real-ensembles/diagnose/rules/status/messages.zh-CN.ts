@@ -57,9 +57,11 @@ export const messages = {
   "followers-missing": {
     what: ({ sids, host, synced, voters }, names) =>
       `${sids.length === 0 && host !== "" ? `Leader ${host}` : names.leader(sids[0])} 只有 ${synced} 台同步的跟随者，应有 ${voters - 1} 台。`,
-    effect: ({ synced, voters }) => {
-      const spare = synced + 1 - (Math.floor(voters / 2) + 1);
-      return spare > 0 ? `集群还能再容忍 ${spare} 台故障。` : "再有一台故障，整个集群就会停止服务。";
+    effect: ({ mayFail, isLowerBound }) => {
+      if (mayFail > 0) return `集群还能再容忍 ${mayFail} 台故障。`;
+      return isLowerBound
+        ? "配置了分组或权重，再有一台故障，集群就可能停止服务，这取决于是哪一台。"
+        : "再有一台有投票权的服务器故障，整个集群就会停止服务。";
     },
     fix: () =>
       advice`逐台查看其他服务器的状态（${command("echo srvr | nc HOST 2181")}），并查看不是跟随者的服务器的日志。`,

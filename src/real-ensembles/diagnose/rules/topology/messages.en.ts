@@ -14,8 +14,8 @@ const portUseText = (names: Names, { id, what }: PortUse) =>
 export const messages = {
   "even-ensemble": {
     what: ({ participants }) => `The ensemble has an even number of voting servers (${participants}).`,
-    effect: ({ participants: n }) =>
-      `A quorum needs ${n / 2 + 1} of the ${n} voting servers, so only ${plural(n / 2 - 1, "server")} may fail. A smaller ensemble of ${n - 1} servers tolerates the same number of failures.`,
+    effect: ({ participants: n, need, mayFail }) =>
+      `A quorum needs ${need} of the ${n} voting servers, so only ${plural(mayFail, "server")} may fail. A smaller ensemble of ${n - 1} servers tolerates the same number of failures.`,
     fix: ({ participants: n }) => `Use ${n - 1} or ${n + 1} voting servers, or make one server an observer.`,
   },
   groupless: {

@@ -13,8 +13,8 @@ const portUseText = (names: Names, { id, what }: PortUse) =>
 export const messages = {
   "even-ensemble": {
     what: ({ participants }) => `集群有偶数台（${participants}）有投票权的服务器。`,
-    effect: ({ participants: n }) =>
-      `${n} 台中需要 ${n / 2 + 1} 台才能过半，所以只能容忍 ${n / 2 - 1} 台故障，与 ${n - 1} 台的集群相同。`,
+    effect: ({ participants: n, need, mayFail }) =>
+      `${n} 台中需要 ${need} 台才能过半，所以只能容忍 ${mayFail} 台故障，与 ${n - 1} 台的集群相同。`,
     fix: ({ participants: n }) => `改用 ${n - 1} 台或 ${n + 1} 台，或把其中一台改为观察者。`,
   },
   groupless: {

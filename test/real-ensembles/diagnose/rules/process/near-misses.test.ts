@@ -77,7 +77,10 @@ test.each([
 });
 
 const exits = finding("killed", { by: "itself", restarts: null });
-const ready = (count: number) => ({ ensemble: { namespace: "", ready: count, of: 5 } });
+const ready = (have: number) => {
+  const standing = { support: { unit: "votes", have, need: 3, of: 5 }, mayFail: Math.max(0, have - 3) } as const;
+  return { ensemble: { namespace: "", ready: have, of: 5, standing } };
+};
 testWording({ ...exits, ...ready(2) }, ["No client is served"], ready(3), ready(4));
 testWording({ ...exits, ...ready(3) }, ["The next failure stops"], ready(2), ready(4));
 testWording(finding("killed", { by: "uncalled" }), ["S1 cannot vote", "S1 不能投票"], { by: "memory" });
