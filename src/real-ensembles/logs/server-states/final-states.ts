@@ -146,8 +146,6 @@ function mayHaveLeftLeader(states: ServerStates, { sid, leader, isWatched }: Log
   const { losses = [] } = reports.get(sid) ?? {};
   if (losses.some(({ by, isDeparture, last }) => by === leader && isDeparture && last.ms >= lastLineMs)) return true;
   const term = findLatestLeader(states.changesAt(endMs));
-  // The leader may have logged the loss of this follower before its own log begins.
-  if (term?.bound === "latest") return term.evidence.ms - lastLineMs > noticeMs;
   if (term) return term.ms - lastLineMs > maxQuietMs;
   const leaderChanges = leader === undefined ? [] : states.changesWithin(leader, { from: lastLineMs, to: endMs });
   if (leaderChanges.some(({ state }) => state === "starting" || state === "looking")) return true;
