@@ -50,7 +50,7 @@ describe.skipIf(!hasTmux)("at a prompt on a real terminal", { timeout: 120_000 }
   test("the arrows, Home and End repair a line from the history", async () => {
     await start(play);
     press("ail 2x", "Enter");
-    await waitFor(/Steps: .*\n\nRow 0.*\)$/);
+    await waitFor(/not understood.*\nRow 0.*\)$/);
     press("Up", "Home", "f", "End", "Left", "BSpace", "1", "DC", "Enter");
     expect(await waitFor(/Row 2/)).toMatch(/S1 fails +down/);
   });

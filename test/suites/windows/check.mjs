@@ -94,7 +94,7 @@ describe("on Windows", () => {
   test("simulate --play takes a step that the console has recalled and edited, also in Chinese", async () => {
     const replies = [
       [/Row 0 of 1/, "fial 3"],
-      [/Steps: /, ["Up", "Left", "Left", "Left", "BSpace", "BSpace", "ai"]],
+      [/not understood/, ["Up", "Left", "Left", "Left", "BSpace", "BSpace", "ai"]],
       [/Row 2 of 5/, ["S3宕机", "BSpace", "BSpace", "恢复"]],
       [/S3 is back/, "q"],
     ];
