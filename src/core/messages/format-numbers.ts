@@ -55,3 +55,8 @@ export function formatZoneDifference(ms: number): string | undefined {
   const minutes = (quarters % 4) * 15;
   return [...(hours > 0 ? [`${hours} h`] : []), ...(minutes > 0 ? [`${minutes} min`] : [])].join(" ");
 }
+
+/** Whether the sorted `numbers` have no gap. */
+export function isUnbroken(numbers: readonly number[]): boolean {
+  return numbers.every((number, index) => number - index === numbers[0]);
+}

@@ -41,6 +41,11 @@ export function pluralForm(of: number | readonly unknown[], one: string, many: s
   return (typeof of === "number" ? of : of.length) === 1 ? one : many;
 }
 
+/** The form of "to be" for a subject of this size. */
+export function be(of: number | readonly unknown[], isPast: boolean): string {
+  return isPast ? pluralForm(of, "was", "were") : pluralForm(of, "is", "are");
+}
+
 const numerals = ["none", "one", "two", "three", "four", "five", "six", "seven", "eight", "nine"];
 
 export function spellOutCount(count: number): string {

@@ -15,8 +15,8 @@ export function describeGroups(groups: readonly GroupSupport[] | undefined): str
   return `（${texts.join("；")}）`;
 }
 
-export function describeStuck({ sids, obstacle }: Stuck): string {
-  const stays = `${servers(sids)} 仍处于 LOOKING：`;
+export function describeStuck({ sids, obstacle }: Stuck, isPast = false): string {
+  const stays = `${servers(sids)} ${isPast ? "当时" : "仍"}处于 LOOKING：`;
   switch (obstacle.kind) {
     case "unreachable":
       return `${stays}连不上 Leader S${obstacle.leader}。`;

@@ -22,7 +22,7 @@ test("wiping a majority loses committed writes, and the loss is reported", async
   ).not.toContain("0x8");
   const { out } = await run(["simulate", "c.json"], { files });
   expect(out.replace(/\s+/g, " ")).toContain(
-    "The writes with zxids 1 to 8 are lost, though clients were told that they succeeded. S2 and S3 had them, but their disks were erased.",
+    "The writes with zxids 1 to 8 were lost, though clients were told that they succeeded. S2 and S3 had them, but their disks were erased.",
   );
   const explained = JSON.parse((await run(["explain", "c.json", "--json"], { files })).out);
   expect(explained.transactions).toMatchObject([{ kind: "committed-lost", range: ["0x1", "0x8"], sids: [2, 3] }]);

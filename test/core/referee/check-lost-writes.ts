@@ -44,7 +44,7 @@ function findSilentDeletions({ zxid, deletions }: Write, steps: readonly StepSta
 function checkView(name: string, texts: readonly string[], steps: readonly StepStatement[], lost: number): string[] {
   const faults: string[] = [];
   const deletions = steps.filter(({ kind }) => kind === "deleted" || kind === "copy-deleted").length;
-  const reported = (texts.join(" ").match(/ deletes? the writes? /g) ?? []).length;
+  const reported = (texts.join(" ").match(/ delete[sd]? the writes? /g) ?? []).length;
   // The page groups deletions by the time at which it draws them. test/teaching/page/write-strips.test.ts checks each one.
   const isComplete = name === "the page" ? reported > 0 === deletions > 0 : reported === deletions;
   if (!isComplete) faults.push(`${name} omits a deletion`);

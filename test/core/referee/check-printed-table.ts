@@ -72,6 +72,12 @@ function readReason({ text }: PrintedNote): Reason | undefined {
   };
 }
 
+/** Reads "In steps 1 to 4, …" and "In steps 1, 2 and 5, …". */
+function readTieBreakSteps(text: string): number[] {
+  const list = /In steps (.*), votes changed to a higher server id/.exec(text)?.[1] ?? "";
+  return readServers(list.replace(" to ", "-").replace(/\d+/g, "S$&"));
+}
+
 function findDecidingField(a: Vote, b: Vote): Field | undefined {
   return (["epoch", "zxid", "sid"] as const).find((field) => a[field] !== b[field]);
 }
@@ -130,10 +136,11 @@ class Reader {
     for (const row of this.#table.rows) this.#readRow(row);
     this.#check("read", this.#above.length === this.#servers.length, "the table has no row with all servers");
     this.#checkHeadline();
+    for (const change of this.#changes) this.#checkMark(change);
     for (const note of this.#table.notes) {
       this.#checkReason(note);
       this.#checkService(note);
-      const looking = readServers(new RegExp(`(${serverList}) stays? LOOKING`).exec(note.text)?.[1]);
+      const looking = readServers(new RegExp(`(${serverList}) stay(?:s|ed)? LOOKING`).exec(note.text)?.[1]);
       const cells = this.#endOf(note.step).filter(({ sid }) => looking.includes(sid));
       const areLooking = cells.every(({ vote, text }) => vote !== undefined || text === "LOOKING");
       this.#check("says", areLooking, note.text);
@@ -329,6 +336,17 @@ class Reader {
     const named = /S(\d+) (?:becomes|stays|leads)/.exec(headline)?.[1];
     if (named !== undefined) this.#check("says", leaders.includes(Number(named)), headline);
     else if (headline.includes("no leader")) this.#check("says", leaders.length === 0, headline);
+  }
+
+  /** Each `*` has a reason: in its own step, or in the note for several steps that the sid decided. */
+  #checkMark({ step, sid, vote, was }: Change): void {
+    const { notes } = this.#table;
+    const isShared = notes.some(({ text }) => readTieBreakSteps(text).includes(step));
+    const isOwn = notes.some(
+      (note) => note.step === step && (readReason(note)?.sids.includes(sid) || note.text.startsWith("Votes ")),
+    );
+    const isRight = isShared ? findDecidingField(vote, was) === "sid" && !isOwn : isOwn;
+    this.#check("reason", isRight, `step ${step}: the changed vote of S${sid} needs exactly one reason`);
   }
 
   #checkReason(note: PrintedNote): void {

@@ -39,7 +39,7 @@ test("a slide draws a link where it is cut, and again at the end unless it is he
 
 test("if a server with a higher zxid loses, the slide gives the reason and omits the rule that the higher zxid wins", async () => {
   const svg = await slideOf("partition");
-  expect(svg).toContain("Why not S2, whose zxid is higher? It was cut off");
+  expect(svg).toContain("Why not S2, whose zxid was higher? It was cut off");
   expect(svg).not.toContain("then the higher zxid");
   expect(svg).toContain("Solid blue: the leader at the end. Solid orange: the closest comparison that a vote won.");
 });

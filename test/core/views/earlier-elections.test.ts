@@ -39,7 +39,7 @@ test("the note on 1:0 names the snapshot, unless the sentence before it does", a
   expect(await print(`explain ${inTurn} --fail 1,2,3`)).toContain(
     "from a snapshot when it joined S3. The zxid 1:0 is the start of epoch 1, not a write. Its leader holds it in memory. step 5",
   );
-  expect(await print(`simulate ${inTurn} --fail 1,2,3`)).toContain("a late joiner can get it in a snapshot");
+  expect(await print(`simulate ${inTurn} --fail 1,2,3 --full`)).toContain("a late joiner can get it in a snapshot");
 });
 
 test("the vote of a server that was down during the election is not called late", async () => {

@@ -47,7 +47,7 @@ const takesOver = (from: number, sid: number, serves = `S${sid} serves`) =>
   `${wait}; S${from} LOOKING left; S${sid} starts left; S${sid} elects ${sid} 1,2,3; ${serves}`;
 
 function footerOf(view: ReturnType<typeof traceOf>, steps: readonly StepRows[]) {
-  return renderFooter({ kind: "run", whole: view, view }, steps, wording, new ZxidKey(view, wording));
+  return renderFooter({ kind: "run", whole: view, view }, steps, { ...wording, view }, new ZxidKey(view, wording));
 }
 
 test.each<Case<object>>([
@@ -244,14 +244,16 @@ test.each([
   ["log", true],
 ] as const)("the note on two leaders says what they mean in a %s", (source, isLog) => {
   const view = traceOf(`S2 starts left; S2 elects 2 1,2; 100 ${givesUp}`, { ...led, source });
-  expect(describeNotes(view, findRowsOfAllSteps(view), wording)[0]?.text).toContain(messages.overlapMeaning(isLog));
+  expect(describeNotes(findRowsOfAllSteps(view), { ...wording, view })[0]?.text).toContain(
+    messages.overlapMeaning(isLog),
+  );
 });
 
 test("the table of one step has no note on two leaders of an earlier step", () => {
   const view = traceOf(`${rival(0)}; ${givesUp}; ${wait}`, led);
   const steps = findRowsOfAllSteps(view);
   const hasNote = (shown: readonly StepRows[]) =>
-    describeNotes(view, shown, wording).some(({ text }) => /LEADING/.test(text));
+    describeNotes(shown, { ...wording, view }).some(({ text }) => /LEADING/.test(text));
   expect([hasNote(steps), hasNote(steps.slice(1))]).toEqual([true, false]);
 });
 
@@ -260,7 +262,7 @@ test.each([
   ["log", true],
 ] as const)("only logs, which have no row of zxids, have a note on a snapshot's zxid: a %s", (source, hasNote) => {
   const script = 'S1 syncs {"leader":3,"mode":"SNAP","zxid":"0x200000000"}; S1 LOOKING left; S1 votes 1 0x200000000';
-  const notes = describeNotes(traceOf(script, { ...led, source }), [], wording);
+  const notes = describeNotes([], { ...wording, view: traceOf(script, { ...led, source }) });
   expect(notes.some(({ text }) => text === messages.fromSnapshot("2:0", [1], 3))).toBe(hasNote);
 });
 
@@ -426,8 +428,13 @@ const [write, otherWrite, start] = [0x100000008n, 0x100000009n, 0x200000000n];
 
 test.each<[string, bigint[], bigint[][], string[]]>([
   ["a write", [0n], [[write], [otherWrite]], [messages.split(1, 8)]],
-  ["the start of an epoch", [0n], [[start], [write, start]], [messages.epochStart(2)]],
-  ["a write, and then a start", [0n], [[write], [start]], [messages.split(1, 8), messages.epochStart(2)]],
+  ["the start of an epoch", [0n], [[start], [write, start]], [messages.epochStart(2, "leader-and-joiners")]],
+  [
+    "a write, and then a start",
+    [0n],
+    [[write], [start]],
+    [messages.split(1, 8), messages.epochStart(2, "leader-and-joiners")],
+  ],
   ["a write beside a bare zxid", [7n], [[7n], [write]], [messages.split(1, 8), messages.bareZxid]],
   ["a given write", [write], [[otherWrite]], [messages.givenWrite(1, 8)]],
   ["a given start", [start], [[start]], [messages.split(2, 0)]],
@@ -455,10 +462,9 @@ function slideResultOf(script: string, ensemble: Ensemble): string[] {
   const view = traceOf(script, ensemble);
   const steps = findRowsOfAllSteps(view);
   return describeSlideResult(
-    view,
     steps,
     steps.flatMap(({ rows }) => rows),
-    wording,
+    { ...wording, view },
   );
 }
 
@@ -488,7 +494,7 @@ test.each([
 test("a slide has no note on a server that is cut off in a hidden step", () => {
   const view = traceOf(cutsOff([1]), fiveLed);
   const hidden = { cause: { kind: "left-out", from: 1, to: 2 } } as Row;
-  expect(describeSlideResult(view, findRowsOfAllSteps(view), [hidden], wording)).toEqual([messages.rules.plain]);
+  expect(describeSlideResult(findRowsOfAllSteps(view), [hidden], { ...wording, view })).toEqual([messages.rules.plain]);
 });
 
 test.each([
@@ -630,8 +636,8 @@ test.each([
 test("the table of one step leaves out the writes that were sent in earlier steps", () => {
   const syncs = 'S1 syncs {"leader":3,"mode":"DIFF","received":[["0x1","0x2"]]}; S1 serves 3';
   const view = traceOf(`${wait}; ${syncs}; ${wait}`, led);
-  expect(describeNotes(view, [], wording).map(({ step }) => step)).toEqual([1]);
-  expect(describeStepNotes(view, traceOf(wait, led), [], wording)).toEqual([]);
+  expect(describeNotes([], { ...wording, view }).map(({ step }) => step)).toEqual([1]);
+  expect(describeStepNotes(traceOf(wait, led), [], { ...wording, view })).toEqual([]);
 });
 
 test("too few running voters get no second note when one more of them becomes LOOKING", () => {

@@ -46,7 +46,7 @@ test("a write that an observer has is described as committed", async () => {
 
 test("a server that has deleted a lost write is listed among those that had it", async () => {
   const text = await runSimulate("--servers 5 --zxid 9,9,8,8,8 --leader 1 --fail 1,2 --restart 1");
-  expect(text).toContain("The write with zxid 9 is lost: only S1 and S2 had it");
+  expect(text).toContain("The write with zxid 9 was lost: only S1 and S2 had it");
 });
 
 test("committed writes that a newer epoch overrides are reported as lost", async () => {
@@ -79,7 +79,7 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
 test("writes that an empty disk may once have had are not described as never confirmed", async () => {
   const text = await runSimulate("--zxid 1:15,0,1:7 --start 2+3,1");
   expect(text).toContain(
-    "The writes with zxids 1:8 to 1:15 are lost, although S1 had them. Clients may have been told that the writes succeeded.",
+    "The writes with zxids 1:8 to 1:15 were lost, although S1 had them. Clients may have been told that the writes succeeded.",
   );
   expect(text).not.toContain(unconfirmed);
 });
@@ -87,7 +87,7 @@ test("writes that an empty disk may once have had are not described as never con
 test("writes are lost if their only server cannot join the leader", async () => {
   const text = await runSimulate("--zxid 4:9,0,0 --start 2+3,1");
   expect(text).toContain("9 writes are lost that may have been acknowledged");
-  expect(text).toContain("The writes with zxids 4:1 to 4:9 are lost");
+  expect(text).toContain("The writes with zxids 4:1 to 4:9 were lost");
   expect(text).toContain("it has accepted a higher epoch than the leader, S3");
 });
 
@@ -98,7 +98,7 @@ test("old writes are lost even if new writes get the same zxids", async () => {
 
 test("a follower that keeps lost writes under the zxids of new ones is said to differ from its leader", async () => {
   const text = await runSimulate("--zxid 1:15,0,0 --start 2+3 --write 3 --start 1");
-  expect(text).toContain("The writes with zxids 1:1 to 1:15 are lost");
+  expect(text).toContain("The writes with zxids 1:1 to 1:15 were lost");
   expect(text).toContain("S1 deletes the writes with zxids 1:4 to 1:15.");
   expect(text).toContain("The data of S1 differs from the leader's. S1 keeps the lost writes with zxids 1:1 to 1:3");
 });

@@ -102,7 +102,7 @@ test("each side of a split network has its own count, and the highest comes firs
 test("the legend uses the winner's vote, and the election table explains why a better vote lost", async () => {
   const split = await runCommand("simulate partition");
   expect(split).toContain("(5, 8) is a vote for S5");
-  expect(split).toContain("Why not S2, whose zxid is higher? It was cut off");
+  expect(split).toContain("Why not S2, whose zxid was higher? It was cut off");
   const servers = [1, 2, 3].map((sid) => `{ sid: ${sid}, group: 1, weight: ${sid === 3 ? 0 : 1} }`);
   const weights = (await runCommand("simulate my.yaml", { "my.yaml": `{ servers: [${servers}] }` })).replace(
     /\s+/g,

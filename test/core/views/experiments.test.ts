@@ -25,7 +25,7 @@ describe("the headline", () => {
 describe("the note on why the leader stays", () => {
   sampleEach([
     ["--servers 5 --leader 3 --fail 1", ["S3 still has a quorum (4 of 5)"]],
-    ["--servers 5 --leader 3 --fail 1 --fail 2", ["S3 still has a quorum (4 of 5)"]],
+    ["--servers 5 --leader 3 --fail 1 --fail 2", ["S3 still had a quorum (4 of 5)"]],
     ["--servers 5 --stop leader --stop follower", ["S4 still has a quorum (3 of 5)"]],
     ["--servers 5 --leader 3 --pause 2 --fail 1", ["S3 still has a quorum (3 of 5)"]],
     ["--servers 5 --leader 3 --partition 2 --fail 1", ["S3 still has a quorum (3 of 5)"]],
@@ -34,7 +34,7 @@ describe("the note on why the leader stays", () => {
     ["--servers 3 --leader 3 --fail 1,2", []],
     ["--servers 5 --leader 3 --fail 1,3", []],
   ])("for %s is %j", async (flags, notes) => {
-    expect((await print(`simulate ${flags}`)).match(/S\d still has a quorum \(.*?\)/g) ?? []).toEqual(notes);
+    expect((await print(`simulate ${flags}`)).match(/S\d still ha[sd] a quorum \(.*?\)/g) ?? []).toEqual(notes);
   });
 });
 

@@ -58,7 +58,7 @@ test("a write that is deleted in a hidden step is still reported", async () => {
     "--start 1,2,3 --write 1 --stop 3 --write 1 --stop all --wipe 1 --start 1,3,2 --write 1 --stop follower --start follower",
   );
   expect(listHiddenSteps(text)).toContain(11);
-  expect(text).toMatch(/^S2 deletes the write with zxid 1:2\./m);
+  expect(text).toMatch(/^S2 deleted the write with zxid 1:2\./m);
 });
 
 test("a step and its first round share a row only if that saves a line", async () => {

@@ -10,18 +10,17 @@ async function print(flags: string): Promise<string> {
 
 const healed = "--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --heal";
 const cutOff = "S4 and S5 stay LOOKING: they cannot reach the leader, S3. They serve no clients.";
+const wereCutOff = "S4 and S5 stayed LOOKING: they could not reach the leader, S3.";
 
 test("a minority that is cut off gets one note, although the network heals later", async () => {
   const text = await print(healed);
-  expect(text).toContain(
-    `Step 1 Why 10 s later? S4 and S5 heard nothing from the leader, and timed out (syncLimit). ${cutOff}`,
-  );
-  expect(text.match(/stay LOOKING/g)).toHaveLength(1);
-  expect(await print(`${healed} --lang zh-CN`)).toMatch(/第 1 步 为什么[^第]*S4、S5 仍处于 LOOKING：.*不为客户端服务/);
+  expect(text).toContain(`Step 1 Why 10 s later? S4 and S5 timed out waiting for S3 (syncLimit). ${wereCutOff}`);
+  expect(text.match(/stay(ed)? LOOKING/g)).toHaveLength(1);
+  expect(await print(`${healed} --lang zh-CN`)).toMatch(/第 1 步 为什么[^第]*S4、S5 当时处于 LOOKING：/);
 });
 
 test("the slide names the step in which a minority is cut off", async () => {
-  expect(await print(`${healed} -f svg`)).toContain(`Step 1: ${cutOff}`);
+  expect(await print(`${healed} -f svg`)).toContain(`Step 1: ${wereCutOff}`);
 });
 
 test("a table of one step says who is still cut off", async () => {
@@ -31,7 +30,7 @@ test("a table of one step says who is still cut off", async () => {
 
 test("a server that is cut off again gets another note", async () => {
   const text = await print(`${healed} --partition 1,2,3,4/5`);
-  expect(text).toMatch(/Step 4 .* S5 stays LOOKING: it cannot reach the leader, S3\. It serves no clients\./);
+  expect(text).toMatch(/Step 4 S5 stays LOOKING: it cannot reach the leader, S3\. It serves no clients\./);
 });
 
 test.each([
@@ -41,7 +40,7 @@ test.each([
   "--servers 4 --leader 4 --partition 1,2/3,4",
   "--servers 4 --leader 4 --partition 1,2/3,4 --heal",
 ])("%s has no note on servers that wait for a quorum", async (flags) => {
-  expect(await print(flags)).not.toMatch(/stays? LOOKING/);
+  expect(await print(flags)).not.toMatch(/stay(s|ed)? LOOKING/);
 });
 
 test("later steps neither move nor remove a note on servers that stay LOOKING", async () => {
@@ -50,11 +49,12 @@ test("later steps neither move nor remove a note on servers that stay LOOKING", 
   const notesOf = async (flags: readonly string[]) => {
     const text = await print(`--servers 5 --leader 3 --full --partition 1,2,4/3,5 ${flags.join(" ")}`);
     const byStep = text.split(/(?=Step \d )/).slice(1);
-    return byStep.flatMap((notes) => notes.match(/stays? LOOKING[^.]*/g)?.map((one) => notes.slice(0, 7) + one) ?? []);
+    const stuck = /(?:S\d(?:, | and )?)+(?= stay(?:s|ed)? LOOKING)/g;
+    return byStep.flatMap((notes) => notes.match(stuck)?.map((sids) => notes.slice(0, 7) + sids) ?? []);
   };
   const property = fc.asyncProperty(steps, async (flags) => {
     const notes = await notesOf(flags);
-    expect(notes[0]).toBe("Step 1 stay LOOKING: they cannot reach the leader, S4");
+    expect(notes[0]).toBe("Step 1 S3 and S5");
     expect((await notesOf([...flags, "--heal"])).slice(0, notes.length)).toEqual(notes);
   });
   await fc.assert(property, { seed: 1, ...sampleRuns(15) });

@@ -4,7 +4,7 @@ import { sampleEach } from "../../support/tiers.ts";
 import { runOnPage } from "../../teaching/page/engine.ts";
 
 const story = "--servers 3 --leader 1 --fail 3 --wipe 3 --fail 1 --start 3";
-const note = "S3 lost its data, and wins only because S2 has epoch 0 too";
+const note = "S3 lost its data, and won only because S2 had epoch 0 too";
 
 async function print(line: string): Promise<string> {
   const { code, out } = await run(line.split(" "));
@@ -38,7 +38,7 @@ test("the page, the JSON and the Chinese table have the note too", async () => {
   const { scenes } = runOnPage({ servers: 3, leader: 1, steps }).animation("en");
   expect(scenes.map(({ caption }) => caption).join(" ")).toContain(note);
   expect(JSON.parse(await print(`explain --json ${story}`)).wipedWinner).toEqual({ sid: 3, rival: 2, step: 4 });
-  expect(await print(`simulate --lang zh ${story}`)).toContain("S3 丢了数据却能当选");
+  expect(await print(`simulate --lang zh ${story}`)).toContain("S3 丢了数据却当选了");
 });
 
 sampleEach(["simulate", "simulate --messages", "explain"])("%s has no note in an earlier step", async (command) => {

@@ -42,25 +42,37 @@ const detailKinds: ReadonlySet<(FooterStatement | WriteStatement)["kind"]> = new
   "all-caught-up",
 ] as const);
 
-export function describeNotes(view: ZooKeeperView, steps: readonly StepRows[], wording: Wording): Note[] {
-  const { messages } = wording;
+export interface NoteContext extends Wording {
+  readonly view: ZooKeeperView;
+  /** Gives a reason once, and leaves the general lessons of earlier steps to `explain`. */
+  readonly isBrief?: boolean;
+  /** Each note is shown when its step ends, and not below the last row. */
+  readonly isAnimated?: boolean;
+}
+
+/** Decides the tense of every note: only the last step that the reader has seen is the present. */
+function isPast(step: number | undefined, { view, isAnimated }: NoteContext): boolean {
+  return !isAnimated && step !== undefined && step < view.steps.length;
+}
+
+export function isShortNote(step: number | undefined, context: NoteContext): boolean {
+  return context.isBrief === true && isPast(step, context);
+}
+
+export function describeNotes(steps: readonly StepRows[], context: NoteContext): Note[] {
+  const { view, messages } = context;
   return [
     ...describeDecidingValues(view, messages),
     ...describeWipedWinner(view, messages),
-    ...toElectionNotes(findElectionStatements(view, steps), view, messages),
-    ...findWrites(view, steps).flatMap((statement) => toWriteNotes(statement, wording)),
-    ...findServiceStatements(view).map((statement) => toNote(statement, messages)),
+    ...toElectionNotes(findElectionStatements(view, steps), context),
+    ...findWrites(view, steps).flatMap((statement) => toWriteNotes(statement, context)),
+    ...findServiceStatements(view).map((statement) => toNote(statement, context)),
   ];
 }
 
 /** For `--step`: only what is new in the last step of `view`. `before` is the trace up to that step. */
-export function describeStepNotes(
-  view: ZooKeeperView,
-  before: ZooKeeperView,
-  steps: readonly StepRows[],
-  wording: Wording,
-): Note[] {
-  const { messages } = wording;
+export function describeStepNotes(before: ZooKeeperView, steps: readonly StepRows[], context: NoteContext): Note[] {
+  const { view, messages } = context;
   const knownLoser = findPassedOverServer(timelineOf(before));
   const elections = findElectionStatements(view, steps).filter(
     (statement) => statement.kind !== "passed-over" || !isSameLoss(statement, knownLoser),
@@ -73,13 +85,13 @@ export function describeStepNotes(
 
   // Later steps may restore the service, so the note says "now" and not "in the end".
   const serviceNotes = findServiceStatements(view, before).map((statement) =>
-    statement.kind === "no-service" ? { text: messages.noServiceNow(statement.canRead) } : toNote(statement, messages),
+    statement.kind === "no-service" ? { text: messages.noServiceNow(statement.canRead) } : toNote(statement, context),
   );
   return [
     ...describeDecidingValues(view, messages).filter(({ step }) => step === view.steps.length),
     ...describeWipedWinner(view, messages).filter(({ step }) => step === view.steps.length),
-    ...toElectionNotes(elections, view, messages),
-    ...writes.flatMap((statement) => toWriteNotes(statement, wording)),
+    ...toElectionNotes(elections, context),
+    ...writes.flatMap((statement) => toWriteNotes(statement, context)),
     ...serviceNotes,
   ];
 }
@@ -123,37 +135,44 @@ function findWrites(view: ZooKeeperView, steps: readonly StepRows[]): WriteState
 }
 
 /** All periods with several leaders share the first note. */
-function toElectionNotes(
-  statements: readonly FooterStatement[],
-  view: ZooKeeperView,
-  messages: ElectionTableMessages,
-): Note[] {
-  const notes = statements.filter(({ kind }) => kind !== "overlap").map((statement) => toNote(statement, messages));
+function toElectionNotes(statements: readonly FooterStatement[], context: NoteContext): Note[] {
+  const { view, messages } = context;
+  const notes = statements
+    .filter((statement) => statement.kind !== "overlap" && !repeatsCutOff(statement, statements, context))
+    .map((statement) => toNote(statement, context));
   const overlaps = statements.filter(({ kind }) => kind === "overlap");
   if (overlaps.length === 0) return notes;
-  const sentences = overlaps.map((overlap) => describeStatement(overlap, messages));
-  sentences.push(messages.overlapMeaning(view.trace.header.source === "log"));
-  return [{ text: messages.sentences(sentences), step: findCommonStep(overlaps.map(({ step }) => step)) }, ...notes];
+  const sentences = overlaps.map((overlap) => describeStatement(overlap, context));
+  const step = findCommonStep(overlaps.map((overlap) => overlap.step));
+  if (!isShortNote(step, context)) sentences.push(messages.overlapMeaning(view.trace.header.source === "log"));
+  return [{ text: messages.sentences(sentences), step }, ...notes];
 }
 
-function toNote(statement: FooterStatement, messages: ElectionTableMessages): Note {
+/** For an earlier step, "It was cut off" has said why the servers on that side stayed LOOKING. */
+function repeatsCutOff(stuck: FooterStatement, all: readonly FooterStatement[], context: NoteContext): boolean {
+  if (stuck.kind !== "stuck" || !isShortNote(stuck.step, context)) return false;
+  const loser = all.find((statement) => statement.kind === "passed-over");
+  return loser?.why.kind === "side" && loser.step === stuck.step && stuck.sids.includes(loser.sid);
+}
+
+function toNote(statement: FooterStatement, context: NoteContext): Note {
   const { kind, step } = statement;
-  return { text: describeStatement(statement, messages), step, needsRows: detailKinds.has(kind) };
+  return { text: describeStatement(statement, context), step, needsRows: detailKinds.has(kind) };
 }
 
-function toWriteNotes(about: WriteStatement, wording: Wording): Note[] {
+function toWriteNotes(about: WriteStatement, context: NoteContext): Note[] {
   const { kind, step } = about;
-  return describeWrite(about, wording).map((text) => ({ text, step, about, needsRows: detailKinds.has(kind) }));
+  const texts = describeWrite(about, context, isPast(step, context));
+  return texts.map((text) => ({ text, step, about, needsRows: detailKinds.has(kind) }));
 }
 
 /** For a slide: how votes are compared or why the best vote lost, and who is left without the leader. */
 export function describeSlideResult(
-  view: ZooKeeperView,
   steps: readonly StepRows[],
   shownRows: readonly Row[],
-  wording: Wording,
+  context: NoteContext,
 ): string[] {
-  const { messages } = wording;
+  const { view, messages } = context;
   const statements = findElectionStatements(view, steps);
   const exceptions = statements.filter(
     (statement) => statement.kind === "passed-over" || (statement.kind === "late-votes" && !statement.isPast),
@@ -166,23 +185,19 @@ export function describeSlideResult(
     )
     .slice(-maxSlideStuckNotes)
     .map((statement) => {
-      const text = describeStatement(statement, messages);
+      const text = describeStatement(statement, context);
       return steps.length > 1 && statement.step ? messages.inStep(statement.step, text) : text;
     });
+  const overlaps = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
   return [
-    last ? describeStatement(last, messages) : describeRule(view, wording),
+    last ? describeStatement(last, context) : describeRule(view, context),
     ...describeWipedWinner(view, messages).map(({ text }) => text),
-    ...describeOverlaps(view, steps, messages),
+    ...overlaps.map((overlap) => describeStatement(overlap, context)),
     ...leftOut,
   ];
 }
 
 const maxSlideStuckNotes = 2;
-
-function describeOverlaps(view: ZooKeeperView, steps: readonly StepRows[], messages: ElectionTableMessages): string[] {
-  const statements = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
-  return statements.map((statement) => describeStatement(statement, messages));
-}
 
 /** Advises a flag, except on a page, which has buttons for the steps. */
 export function describeIdleCluster(
@@ -191,32 +206,34 @@ export function describeIdleCluster(
   { isOnPage }: { readonly isOnPage: boolean },
 ): string | undefined {
   const [idle] = findIdleCluster(view);
-  if (!idle) return undefined;
-  return isOnPage ? messages.noElection : describeStatement(idle, messages);
+  if (idle?.kind !== "idle") return undefined;
+  return isOnPage ? messages.noElection : messages.nothingHappens(idle.leader);
 }
 
-function describeStatement(statement: FooterStatement, messages: ElectionTableMessages): string {
+function describeStatement(statement: FooterStatement, context: NoteContext): string {
+  const { messages } = context;
+  const isEarlier = isPast(statement.step, context);
   switch (statement.kind) {
     case "idle":
       return messages.nothingHappens(statement.leader);
     case "overlap":
       return messages.overlap(statement.sids, statement.isTimed ? statement.ms : undefined, statement.isOver);
     case "keeps-quorum":
-      return messages.keepsQuorum(statement.leader, statement.support);
+      return messages.keepsQuorum(statement.leader, statement.support, isEarlier);
     case "late-votes":
-      return messages.lateVotes(statement.sids, statement.leader, statement.isPast);
+      return messages.lateVotes(statement.sids, statement.leader, isEarlier || statement.isPast);
     case "passed-over":
-      return messages.passedOver(statement.sid, statement.leader, statement.by, statement.why, statement.isOvertaken);
+      return messages.passedOver(statement, isEarlier);
     case "older-vote":
       return messages.olderVote(statement.sids, statement.sender);
     case "tried-first":
       return messages.triedFirst(statement.sid, statement.tried, statement.ms);
     case "stuck":
-      if (statement.obstacle.kind !== "unreachable") return messages.stuck(statement);
+      if (isEarlier || statement.obstacle.kind !== "unreachable") return messages.stuck(statement, isEarlier);
       return messages.sentences([messages.stuck(statement), messages.servesNobody(statement.sids)]);
     case "repeats":
-      if (statement.undecided) return messages.resendsForever(statement.ms, statement.undecided);
-      return messages.repeats(statement.ms, statement.choices);
+      if (statement.undecided) return messages.resendsForever(statement.ms, statement.undecided, isEarlier);
+      return messages.repeats(statement.ms, statement.choices, isEarlier);
     case "outages":
       return messages.noService(statement.outages);
     case "no-service":

@@ -4,19 +4,12 @@ import { findBetterField, reasonOf } from "../../explain/losses/statements.ts";
 import { findLastWonElection } from "../../explain/short/how-elected.ts";
 import { stepAt } from "../../explain/short/statements.ts";
 import { sortUnique } from "../../lists.ts";
-import type { BetterBy, PassedOverReason } from "../../messages/election-table.en.ts";
+import type { PassedOverReason, PassedOverServer } from "../../messages/election-table.en.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
 import { isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import { shownValueAt } from "./shown-values.ts";
 
-export interface PassedOver {
-  readonly sid: number;
-  readonly leader: number;
-  /** The field in which the loser's vote was better. Undefined for a former leader. */
-  readonly by: BetterBy | undefined;
-  /** By the time of the loser's vote, the leader has a value that is at least as high. */
-  readonly isOvertaken: boolean;
-  readonly why: PassedOverReason;
+export interface PassedOver extends PassedOverServer {
   /** The step of the later of `events`. */
   readonly step: number;
   /** The trace lines of the loser's vote for itself and of the winner's decision. */

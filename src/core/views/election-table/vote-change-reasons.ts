@@ -33,6 +33,25 @@ export function findVoteChangeReasons(steps: readonly StepRows[]): VoteChangeRea
   return each.length <= maxNotes ? each : rules.map((same) => ({ ...reasonOf(same), to: undefined }));
 }
 
+const minRepeatedTieBreaks = 3;
+
+/**
+ * The steps in which the sid decided every change of a vote, if they are enough to share one note. The steps of a single
+ * election keep their own notes, because they show how it went.
+ */
+export function findRepeatedTieBreaks(steps: readonly StepRows[]): number[] {
+  const tieBreaks = steps.filter((step) => {
+    const reasons = findVoteChangeReasons([step]);
+    return step.segment.number > 0 && reasons.length > 0 && reasons.every(({ rule, old }) => rule === "sid" && !old);
+  });
+  const numbers = tieBreaks.map(({ segment }) => segment.number);
+  const [first = 0] = numbers;
+  const last = numbers.at(-1) ?? 0;
+  const beforeLast = steps.filter(({ segment }) => segment.number >= first && segment.number < last);
+  const areSeveralElections = beforeLast.some(({ rows }) => rows.some(({ cause }) => cause.kind === "elected"));
+  return numbers.length >= minRepeatedTieBreaks && areSeveralElections ? numbers : [];
+}
+
 /** Groups vote changes by candidate and reason, while keeping each server's changes in order. */
 function groupInOrder(changes: readonly VoteChange[]): [VoteChange, ...VoteChange[]][] {
   const groups: [VoteChange, ...VoteChange[]][] = [];

@@ -255,6 +255,6 @@ function describeMissingQuorum(part: Part, facts: readonly Fact[], context: Expl
     return explainMessages.short(others, formatVote(vote, context), support, groups);
   });
   const few = factsOfKind(facts, "too-few").map(({ support }) => explainMessages.tooFew(support));
-  const texts = [...short, ...stuck.map(messages.stuck), ...few];
+  const texts = [...short, ...stuck.map((group) => messages.stuck(group)), ...few];
   return texts.length === 0 ? [] : [{ text: explainMessages.paragraph(texts), kinds: ["short"] }];
 }

@@ -106,3 +106,37 @@ test(
     expect(Math.min(claims, hypotheses)).toBeGreaterThan(3);
   },
 );
+
+/** The prose around a table. The rows and the timeline of `explain` each stand next to their time. */
+async function printProse(flags: readonly string[], language: string): Promise<string[]> {
+  const table = await print(["simulate", ...flags], language);
+  const explanation = await print(["explain", ...flags], language);
+  const slide = (await run(["simulate", ...flags, "--lang", language, "--format", "svg"])).out;
+  const notes = table.replace(/^\|.*/gm, "");
+  const answer = explanation.replace(/^- (?!S\d).*/gm, "");
+  const slideTexts = slide.replace(/<desc>.*<\/desc>/s, "").match(/(?<=>)[^<]+(?=<)/g) ?? [];
+  const heading = slideTexts.filter((text) => !/^(?:\d+\. |没有 Leader：)|: S\d wins$/.test(text));
+  return [notes, answer, heading.join(" ")];
+}
+
+test("notes, slides and explanations tell only the end of the run in the present tense", property, async () => {
+  let claims = 0;
+  await fc.assert(
+    fc.asyncProperty(seeds, async (seed) => {
+      const { flags } = await tellStory(seed);
+      const ending = await endingOf(flags);
+      for (const language of languages) {
+        const texts = await printProse(flags, language);
+        const judged = texts.flatMap((text) => judgeClaims(text, ending));
+        expect(
+          judged.filter(({ isTrue }) => !isTrue),
+          flags.join(" "),
+        ).toEqual([]);
+        expect(texts.join(" ")).not.toMatch(/\bwould\b/);
+        claims += judged.length;
+      }
+    }),
+    sampleRuns(80),
+  );
+  expect(claims).toBeGreaterThan(20);
+});
