@@ -54,7 +54,7 @@ export function describeLoss(
     case "link":
       return `${their} messages to the leader did not arrive`;
     case "pause":
-      return `paused: the other servers got no votes from ${them}`;
+      return `${isElected ? "paused during the election" : "paused"}: the other servers got no votes from ${them}`;
     case "loss":
       return `${their} votes were lost in the network`;
     case "away":

@@ -9,7 +9,8 @@ export function describeLoss(
 ): string {
   const compared = numbers === undefined ? "" : `（${numbers}）`;
   const aside = ahead ? `；${ahead} 再大也不比较` : "";
-  const ownSide = isElected ? "当时所在一侧" : "所在一侧";
+  const then = isElected ? "当时" : "";
+  const ownSide = `${then}所在一侧`;
   switch (reason) {
     case "down":
       return "已宕机";
@@ -44,19 +45,19 @@ export function describeLoss(
     case "back":
       return "选举时已宕机，之后才恢复";
     case "partition":
-      return "网络不通，其他服务器收不到选票";
+      return `${then}网络不通，其他服务器收不到选票`;
     case "side":
       return side ? `${ownSide}${formatShortfall(side.support)}` : `${ownSide}票数不够`;
     case "link":
-      return "发给 Leader 的消息无法送达";
+      return `${then}发给 Leader 的消息无法送达`;
     case "pause":
-      return "暂停中，其他服务器收不到选票";
+      return `${then}暂停中，其他服务器收不到选票`;
     case "loss":
       return "选票在途中丢失";
     case "away":
       return "当时已在跟随某个 Leader，不处于 LOOKING";
     case "silent":
-      return "无响应，其他服务器收不到它的消息";
+      return `${then}无响应，其他服务器收不到它的消息`;
     case "led":
       return "当时仍处于 LEADING，没有参加这次选举";
     case "leading":

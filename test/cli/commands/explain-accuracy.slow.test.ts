@@ -44,8 +44,8 @@ describe("votes", () => {
   test("are reported for each side of a partition in which no side has a quorum", async () => {
     const why = async (servers: number, sides: string) =>
       (await runAndJoinLines(["explain", "--servers", `${servers}`, "--leader", "1", "--partition", sides]))
-        .split("elected ")
-        .at(-1);
+        .split(/Why there is no leader |A minority cannot/)
+        .at(1);
     const side = (have: string) => `side of the network has only ${have} votes`;
     expect(await why(4, "1,2/3,4")).toBe(`S1, S2 their ${side("2 of 4")} S3, S4 their ${side("2 of 4")} `);
     expect(await why(5, "1,2/3,4/5")).toBe(

@@ -293,7 +293,9 @@ test.each([
 
 test("a server that cannot be elected is not considered for the best vote", async () => {
   const { out } = await run(["explain", "observer", "--brief"]);
-  expect(out).toContain("Among the servers that were up and could be elected, S1 and S2 had the highest zxid (8).");
+  expect(out).toContain(
+    "Among the servers that were up at the election and could be elected, S1 and S2 had the highest zxid (8).",
+  );
 });
 
 test("overlapping elections are explained one after another", async () => {

@@ -115,7 +115,7 @@ describe("a trace", () => {
     const { out: lines } = await trace("article-8-8-8-7-7");
     const { out } = await run(["explain", "--brief"], { stdin: lines });
     expect(out).toBe(
-      "S2 leads: S1, S2 and S4 vote for it (3 of 5). Among the servers that were up, S1 and S2 had the highest zxid (epoch:counter = 1:8). S2 won because it had the higher server id (sid).\n",
+      "S2 leads: S1, S2 and S4 vote for it (3 of 5). Among the servers that were up at the election, S1 and S2 had the highest zxid (epoch:counter = 1:8). S2 won because it had the higher server id (sid).\n",
     );
     const tables = await run(["table"], { stdin: lines });
     expect(tables.out).toBe((await trace("article-8-8-8-7-7", "--format", "table")).out);

@@ -84,7 +84,7 @@ test("the short text does not point to diagnose if there is a leader", async () 
 });
 
 test.each([
-  [[], "Why nobody was elected"],
+  [[], "Why there is no leader"],
   [["--full"], "Why there is no leader"],
 ])("a heading of explain %j denies a leader only if the headline does", async (options, denial) => {
   expect(await explain(unknownObservers, ...options)).toContain(denial);

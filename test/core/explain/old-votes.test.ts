@@ -21,6 +21,6 @@ test("a server that voted and then failed is not among those that were up", asyn
 
 test("a server that fails after the election was up during it", async () => {
   const text = await explain("--fail 1,2,3 --restart 1,2 --fail 4");
-  expect(text).toContain("Among the servers that were up, S4 and S5 had the highest zxid (8).");
+  expect(text).toContain("Among the servers that were up at the election, S4 and S5 had the highest zxid (8).");
   expect(text).not.toContain("still counts");
 });

@@ -17,7 +17,7 @@ const epochDecides = {
 
 test("explain opens with the epoch if the epoch ruled out the servers with the highest zxid", async () => {
   expect(await explain(epochDecides)).toMatch(
-    /^S3 leads: [^.]*\. Among the servers that were up, S1, S2 and S3 had the highest epoch \(2\)\. Their zxids were equal, and S3 had the highest server id/,
+    /^S3 leads: [^.]*\. Among the servers that were up at the election, S1, S2 and S3 had the highest epoch \(2\)\. Their zxids were equal, and S3 had the highest server id/,
   );
   const steps = [{ write: 2 }, { fail: [4] }, { fail: [3] }, { restart: [4] }];
   expect(await explain({ servers: 4, leader: 4, steps })).toContain("S1 and S2 had the highest epoch (1).");
@@ -26,7 +26,7 @@ test("explain opens with the epoch if the epoch ruled out the servers with the h
 test("the referee rejects an opening that credits the zxid although the epoch decided", async () => {
   const raw = new RawTrace(await simulateScenario(epochDecides));
   const opening =
-    "S3 leads: it has all five votes. Among the servers that were up, S1, S2 and S3 had the highest zxid (epoch:counter = 1:8). S3 won because it had the highest server id (sid).";
+    "S3 leads: it has all five votes. Among the servers that were up at the election, S1, S2 and S3 had the highest zxid (epoch:counter = 1:8). S3 won because it had the highest server id (sid).";
   expect(checkOpening(opening, raw).join()).toContain("the epoch is named if it ruled a server out");
 });
 

@@ -233,7 +233,7 @@ describe("explain", () => {
   test("gives the missing quorum as the reason why nobody was elected, and compares no zxids", async () => {
     const command = "explain --servers 5 --zxid 9,8,7,6,5 --leader 1 --fail 1,2,3";
     expect(await printFlat(command)).toContain(
-      "Why nobody was elected S1, S2, S3 down S4, S5 not enough votes: a quorum is 3 of 5",
+      "Why there is no leader S1, S2, S3 down S4, S5 not enough votes: a quorum is 3 of 5",
     );
     expect(await printFlat(`${command} --full`)).toContain("S4 not enough votes S5 not enough votes");
     expect(JSON.parse(await print(`${command} --json`)).others.at(-1)).toMatchObject({ sid: 5, criterion: "zxid" });

@@ -47,7 +47,10 @@ test("a follower of a server that died before leading becomes LOOKING again only
 
 test.each([
   ["--servers 5 --leader 1 --partition 1,2/3,4,5", "S1, S2 their side of the network had only 2 of 5 votes"],
-  ["--servers 5 --leader 5 --pause 1 --fail 5 --resume 1", "S1 paused: the other servers got no votes from it"],
+  [
+    "--servers 5 --leader 5 --pause 1 --fail 5 --resume 1",
+    "S1 paused during the election: the other servers got no votes from it",
+  ],
   // S2 is on both sides of the partition, so it receives the votes of both.
   ["--servers 5 --leader 1 --partition 1,2/2,3,4,5", "S1-S4 same zxid, lower sid"],
 ])("a server loses by its vote only if the others could receive that vote: %s", async (flags, words) => {

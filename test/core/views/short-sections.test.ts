@@ -40,16 +40,16 @@ test.each([
 ])("the need for a majority is explained only for a minority: %s", (_, running, voters, isExplained) => {
   const best = voters === undefined ? null : { vote: voteFor(3), supporters: [], support: votes(voters, 3) };
   const answer = { kind: "none", looking: [], up: [], support: votes(running, 3), best, events: [] } as const;
-  const [opening = ""] = explain(traceOf(allStart), undefined, { answer });
-  expect(opening.includes("A minority cannot tell")).toBe(isExplained);
+  const text = explain(traceOf(allStart), undefined, { answer }).join("\n");
+  expect(text.includes("A minority cannot tell")).toBe(isExplained);
 });
 
 test("too few votes are a minority if a quorum is up without the unknown voter", () => {
   const view = traceOf("S1 starts; S2 starts");
   const best = { vote: voteFor(2), supporters: [2], support: votes(1, 3) };
   const running = { looking: [1, 2], up: [1, 2], mayBeUp: [3], support: votes(2, 3) };
-  const [opening] = explain(view, undefined, { answer: { kind: "none", ...running, best, events: [] } });
-  expect(opening).toContain("A minority cannot tell");
+  const texts = explain(view, undefined, { answer: { kind: "none", ...running, best, events: [] } });
+  expect(texts.join("\n")).toContain("A minority cannot tell");
 });
 
 test.each([
@@ -130,7 +130,7 @@ test.each<[string, string, Ensemble, string]>([
 test("the losers' section asks why nobody won only if nobody did", () => {
   const headingOf = (script: string) => explain(traceOf(script)).find((line) => line.startsWith("Why "));
   expect(headingOf(elects)).toBe(messages.whyNot);
-  expect(headingOf("S1 starts")).toBe(messages.whyNobody);
+  expect(headingOf("S1 starts")).toBe("Why there is no leader");
 });
 
 const lateS3 =

@@ -36,6 +36,8 @@ export interface LookingCause {
   /** The leader that the servers lost, or null if it is unknown. */
   readonly lost: number | null;
   readonly detail: string;
+  /** Votes have arrived while the servers were starting. */
+  readonly isStillStarting: boolean;
 }
 
 export interface WinnerNumbers {
@@ -77,8 +79,8 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
   const { sids, highestEpoch, highestZxid } = field;
   const up =
     field.unable.length === 0
-      ? "among the servers that were up"
-      : "among the servers that were up and could be elected";
+      ? "among the servers that were up at the election"
+      : "among the servers that were up at the election and could be elected";
   const scope = winner.comparesAllUp ? up : `among the servers that voted for S${leader}`;
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} had the highest epoch (${epoch})` : "";
   const largest = highestZxid.length === 2 ? "the higher server id (sid)" : "the highest server id (sid)";
@@ -252,7 +254,8 @@ export const messages = {
     const when = describeDelay(afterMs, isStep);
     const goes = `${pluralForm(sids, "goes", "go")} LOOKING`;
     const enters = `${pluralForm(sids, "It enters", "They enter")} ${epoch}.`;
-    const why = lookingBecause[reason]?.(sids, lost, from);
+    const finishesStarting = `${servers(sids)} ${pluralForm(sids, "finishes", "finish")} starting`;
+    const why = cause.isStillStarting ? finishesStarting : lookingBecause[reason]?.(sids, lost, from);
     return why === undefined
       ? `${servers(sids)} ${goes} (${reason})${when}. ${enters}`
       : `${why} and ${goes}${when}. ${enters}${detail && ` The log says: ${detail}.`}`;

@@ -168,8 +168,8 @@ export const messages: ExplainMessages = {
   repeated: (times, until) =>
     times === 1 ? `同样的经过又重复了一次（${until}）。` : `同样的经过又重复了 ${times} 次，直到 ${until}。`,
   goesLooking: (sids, epoch) => `${servers(sids)} 进入 LOOKING，当前是${epoch}。`,
-  looking: (sids, { reason, from, lost, detail }, epoch, afterMs, isStep) => {
-    const why = lookingBecause[reason]?.(lost, from);
+  looking: (sids, { reason, from, lost, detail, isStillStarting }, epoch, afterMs, isStep) => {
+    const why = isStillStarting ? "启动完毕" : lookingBecause[reason]?.(lost, from);
     return `${servers(sids)}${why === undefined ? `（${reason}）` : ` ${why}`}，${afterMs[1] > 0 ? `在这一${isStep ? "步" : "段"}开始 ${formatSpan(afterMs, " 至 ")} ms 后` : ""}进入 LOOKING，当前是${epoch}。${detail && `日志写道：${detail}。`}`;
   },
   seenLooking: (sids, epoch, afterMs, isStep) => {

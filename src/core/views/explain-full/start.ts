@@ -115,7 +115,9 @@ function describeLooking(
       if (inferred) return explainMessages.heardLooking(sidsOf(group), knownEpoch, after);
       return explainMessages.seenLooking(sidsOf(group), knownEpoch, after, part.step !== null);
     }
-    const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail) };
+    const hasVoteArrived = groups.slice(0, index).some(([other]) => other.reason === "heard" && other.inferred);
+    const isStillStarting = hasVoteArrived && (reason === "start" || reason === "restart");
+    const cause = { reason: sanitize(reason) as StateReason, from, lost, detail: sanitize(detail), isStillStarting };
     return explainMessages.looking(sidsOf(group), cause, epoch, after, part.step !== null);
   });
 }
