@@ -5,7 +5,7 @@ import { InputError, type InputLocation, type LocatedError } from "../errors/inp
 import { quote, summarizeSids } from "../errors/quote-value.ts";
 import { parseZxid } from "../zxid.ts";
 import { parseSidList, parseStepFlag, toAsciiPunctuation } from "./flags/parse-flags.ts";
-import type { Cluster, Server, Step } from "./model/cluster.ts";
+import type { Cluster, Step as ScenarioStep, Server } from "./model/cluster.ts";
 import type { ProtocolExtensions } from "./model/protocol-specific-fields.ts";
 import { hasRole } from "./model/roles.ts";
 import { serverNoun } from "./model/server-names.ts";
@@ -153,6 +153,19 @@ function describeChangeAt(
   return change && `${whatIfFlag}: ${formatChange(change)}`;
 }
 
+/** `origin` is the step's index before the changes. Only `matchSteps` sets it. */
+type Step = ScenarioStep & { readonly origin?: number };
+
+/** For each step of the changed scenario, the index of the same step in `cluster`, or undefined if a change added it. */
+export function matchSteps(cluster: Cluster, changes: readonly Change[]): (number | undefined)[] {
+  const steps = cluster.steps.map((step, origin) => ({ ...step, origin }));
+  const changed = applyChangesToSteps({ ...cluster, steps }, changes);
+  const origins = changed.map(({ origin }) => origin);
+  // `4.down` replaces a first step that crashes S4 with one of its own.
+  const isReplaced = [steps[0], changed[0]].every((step) => step?.action.kind === "fail") && !origins.includes(0);
+  return isReplaced && origins[0] === undefined ? origins.with(0, 0) : origins;
+}
+
 function applyChangesToSteps(cluster: Cluster, changes: readonly Change[]): Step[] {
   const { leader } = cluster;
   let { steps } = cluster;
@@ -226,7 +239,7 @@ function removeServerFromSteps(steps: readonly Step[], sid: number, kinds: reado
 }
 
 /** If this step or the previous one has a time limit, a `wait` step preserves the timing. */
-function replaceEmptyStep({ forMs }: Step, previous: Step | undefined): Step[] {
-  if (forMs !== undefined) return [{ action: { kind: "wait", ms: forMs }, forMs }];
-  return previous?.forMs === undefined ? [] : [{ action: { kind: "wait", ms: 0 } }];
+function replaceEmptyStep(step: Step, previous: Step | undefined): Step[] {
+  if (step.forMs === undefined && previous?.forMs === undefined) return [];
+  return [{ ...step, action: { kind: "wait", ms: step.forMs ?? 0 } }];
 }

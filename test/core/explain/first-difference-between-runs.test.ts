@@ -9,7 +9,7 @@ import {
   type ServerAction,
 } from "../../../src/core/explain/what-if/first-difference.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
-import { parseChanges } from "../../../src/core/scenario/what-if.ts";
+import { matchSteps, parseChanges } from "../../../src/core/scenario/what-if.ts";
 import { applyChanges } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property, runs } from "../../support/property-runs.ts";
 import { slowTest } from "../../support/tiers.ts";
@@ -41,7 +41,7 @@ function formatDivergence(divergence: FirstDivergence | null): string {
 
 function describeFirstDifference(cluster: Cluster, changes: string): string {
   const [one, other] = [run(cluster).explanation, run(applyChanges(cluster, parseChanges(changes))).explanation];
-  return formatDivergence(findFirstDivergence(one, other));
+  return formatDivergence(findFirstDivergence(one, other, matchSteps(cluster, parseChanges(changes))));
 }
 
 test.each([
@@ -80,7 +80,7 @@ test("two runs can have the same votes but different decisions", async () => {
 test("two runs can differ only in their final leader", () => {
   const { explanation } = run(scenario("five-server-restart"));
   const other = { ...explanation, answer: { kind: "in-office" as const, leader: 1, events: [] } };
-  expect(formatDivergence(findFirstDivergence(explanation, other))).toBe("leader 2 / 1");
+  expect(formatDivergence(findFirstDivergence(explanation, other, [0]))).toBe("leader 2 / 1");
 });
 
 /** A refused change does not count as a run, and fast-check fails if it has to skip too many. */
@@ -100,10 +100,15 @@ slowTest("a run does not differ from itself, and swapping two runs mirrors the r
   fc.assert(
     fc.property(runOf({ maxSteps: 4 }), fc.nat(), changes, ({ cluster }, index, change) => {
       const one = run(cluster).explanation;
-      expect(findFirstDivergence(one, one)).toBe(null);
+      const indexes = cluster.steps.map((_, step) => step);
+      expect(findFirstDivergence(one, one, indexes)).toBe(null);
       const { sid } = cluster.servers[index % cluster.servers.length] ?? { sid: -1 };
       const other = run(applyOrSkip(cluster, `${sid}.${change}`)).explanation;
-      const [there, back] = [findFirstDivergence(one, other), findFirstDivergence(other, one)];
+      const origins = matchSteps(cluster, parseChanges(`${sid}.${change}`));
+      const inverse = indexes.map((step) => (origins.includes(step) ? origins.indexOf(step) : undefined));
+      // An added step comes before a removed one, whichever run is the original.
+      if (origins.includes(undefined) && inverse.includes(undefined)) return;
+      const [there, back] = [findFirstDivergence(one, other, origins), findFirstDivergence(other, one, inverse)];
       expect(there?.kind).toBe(back?.kind);
       if (there?.kind !== "server" || back?.kind !== "server") return;
       mirrored++;

@@ -12,8 +12,6 @@ export interface Counterfactual {
   readonly changes: readonly ChangeFact[];
   /** The initial leader, if it needs the same value as its follower. */
   readonly raisedLeader: number | undefined;
-  /** The servers for which `up` only takes a failure away. */
-  readonly spared: readonly number[];
   /** The server led in the real run too, and would have gone on leading. */
   readonly staysLeader: boolean;
   readonly earlierElection: ChangedElection | undefined;
@@ -43,7 +41,6 @@ export function findCounterfactual(
     text,
     changes: changes.filter((change) => !(isData(change) && "sid" in change && change.sid === raisedLeader)),
     raisedLeader,
-    spared: changes.flatMap((change) => (change.field === "up" && onlyFails(change.sid, view) ? [change.sid] : [])),
     staysLeader: answer.kind === "in-office" || (answer.kind === "elected" && wasElectedThen(answer.t)),
     // Other changes can move the steps, so that a number would be ambiguous.
     earlierElection: changes.every(isData) ? findChangedEarlierElection(before, after) : undefined,
@@ -53,11 +50,4 @@ export function findCounterfactual(
 
 function isData({ field }: ChangeFact): boolean {
   return field === "zxid" || field === "epoch";
-}
-
-/** In a running ensemble, `up` also takes a late start away. */
-function onlyFails(sid: number, view: ZooKeeperView): boolean {
-  const presenceAt = (index: number) => view.servers.of(sid, index)?.presence;
-  const startsLate = view.trace.header.cluster.leader != null && presenceAt(0) === "off";
-  return !startsLate && view.steps.some(({ to }) => presenceAt(to) === "failed");
 }

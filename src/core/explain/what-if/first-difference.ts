@@ -1,6 +1,5 @@
 import { sortUnique } from "../../lists.ts";
 import { observersOf } from "../../timeline/history.ts";
-import { parseStep, serversOf } from "../../trace/parse-step.ts";
 import type {
   DecidedFact,
   ElectionJoinedFact,
@@ -60,10 +59,16 @@ export function finalLeaderOf({ answer }: Pick<Explanation, "answer">): number |
  * 4. A vote has a different epoch or zxid.
  *
  * If several servers differ in the same way, the earliest event wins. On a tie, the lowest sid wins.
+ *
+ * @param origins for each step of `other`, the index of the same step in `one`
  */
-export function findFirstDivergence(one: Explanation, other: Explanation): FirstDivergence | null {
+export function findFirstDivergence(
+  one: Explanation,
+  other: Explanation,
+  origins: readonly (number | undefined)[],
+): FirstDivergence | null {
   const votes = [createVoteLister(observersOf(one)), createVoteLister(observersOf(other))] as const;
-  const pairs = pairParts(one.parts, other.parts);
+  const pairs = pairParts(one.parts, other.parts, origins);
   for (const pair of pairs) {
     const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [decisionsOf, decisionsOf], votes);
     if (found) return found;
@@ -86,14 +91,13 @@ export interface ChangedElection {
   readonly is: number;
 }
 
-/** The first election before the original run's last one that another server wins in the changed run. */
+/** The first election before the original run's last one that another server wins in a run with the same steps. */
 export function findChangedEarlierElection(original: Explanation, changed: Explanation): ChangedElection | undefined {
   const last = original.parts.findLast((part) => winnerOf(part) !== undefined);
-  for (const { parts } of pairParts(original.parts, changed.parts)) {
-    const [own] = parts;
+  for (const [index, own] of original.parts.entries()) {
     if (own === last) break;
-    const [was, is] = parts.map(winnerOf);
-    if (own?.step && was !== undefined && is !== undefined && was !== is) return { step: own.step.index + 1, was, is };
+    const [was, is] = [own, changed.parts[index]].map(winnerOf);
+    if (own.step && was !== undefined && is !== undefined && was !== is) return { step: own.step.index + 1, was, is };
   }
   return undefined;
 }
@@ -110,16 +114,13 @@ interface Pair {
 }
 
 /** Aligns two runs step by step. A step that only one run has is paired with undefined. */
-function pairParts(ones: readonly Part[], others: readonly Part[]): Pair[] {
+function pairParts(ones: readonly Part[], others: readonly Part[], origins: readonly (number | undefined)[]): Pair[] {
   const pairs: Pair[] = [];
   let a = 0;
   let b = 0;
   while (a < ones.length || b < others.length) {
-    const one = ones[a];
-    const other = others[b];
-    const extraSide =
-      one && other && !isSameStep(one, other) ? findExtraPart(ones.slice(a), others.slice(b)) : undefined;
-    const parts = [extraSide === "other" ? undefined : one, extraSide === "one" ? undefined : other] as const;
+    const extraSide = findExtraSide(ones[a], others[b], origins);
+    const parts = [extraSide === "other" ? undefined : ones[a], extraSide === "one" ? undefined : others[b]] as const;
     pairs.push({ parts, down: [downAfter(parts[0], ones[a - 1]), downAfter(parts[1], others[b - 1])] });
     if (extraSide !== "other") a++;
     if (extraSide !== "one") b++;
@@ -131,29 +132,16 @@ function downAfter(part: Part | undefined, before: Part | undefined): readonly n
   return (part ?? before)?.down ?? [];
 }
 
-/** Which run must skip a step for the two to match again. Undefined if that is unclear. */
-function findExtraPart(
-  [one, nextOne]: readonly Part[],
-  [other, nextOther]: readonly Part[],
+/** Which run has a step here that the other lacks. */
+function findExtraSide(
+  one: Part | undefined,
+  other: Part | undefined,
+  origins: readonly (number | undefined)[],
 ): "one" | "other" | undefined {
-  const isOther = one !== undefined && nextOther !== undefined && isSameStep(one, nextOther);
-  const isOne = other !== undefined && nextOne !== undefined && isSameStep(nextOne, other);
-  if (isOne === isOther) return undefined;
-  return isOne ? "one" : "other";
-}
-
-/**
- * `--what-if` can add servers to a step or remove them, so one shared server is enough: `fail: [1, 2]` matches `fail:
- * [2]`.
- */
-function isSameStep(one: Part, other: Part): boolean {
-  if (!one.step || !other.step) return one.step === other.step;
-  const a = parseStep(one.step.action);
-  const b = parseStep(other.step.action);
-  if (a.kind !== b.kind) return false;
-  if (a.cut) return a.cut.some((link) => b.cut?.some(({ from, to }) => from === link.from && to === link.to));
-  const [own, others] = [serversOf(a), serversOf(b)];
-  return own === undefined || own.some((sid) => others?.includes(sid));
+  if (!one?.step || !other?.step) return undefined;
+  const origin = origins[other.step.index];
+  if (origin === undefined) return "other";
+  return origin === one.step.index ? undefined : "one";
 }
 
 interface Act {

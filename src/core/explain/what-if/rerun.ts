@@ -2,6 +2,7 @@ import { InputError } from "../../errors/input-error.ts";
 import type { Cluster } from "../../scenario/model/cluster.ts";
 import { type Change, formatChange, formatChanges, mergeChanges } from "../../scenario/model/what-if-change.ts";
 import { type FollowersAhead, findFollowersAhead } from "../../scenario/warnings.ts";
+import { matchSteps } from "../../scenario/what-if.ts";
 import type { Explanation } from "../explanation.ts";
 import { finalLeaderOf, findFirstDivergence } from "./first-difference.ts";
 import type { ChangeFact, ExplainedRun, StartOrder, WhatIf } from "./results.ts";
@@ -135,7 +136,7 @@ export function runWhatIf(cluster: Cluster, changes: readonly Change[], { change
     text: formatChanges(changes),
     before,
     after,
-    parting: findFirstDivergence(before.explanation, after.explanation),
+    parting: findFirstDivergence(before.explanation, after.explanation, matchSteps(cluster, changes)),
     ...(followersAhead && { followersAhead }),
     ...(lostWrites && { lostWrites }),
   };

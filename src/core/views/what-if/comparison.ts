@@ -20,7 +20,9 @@ export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] 
   const { before, after, text, parting, lostWrites } = whatIf;
   const { outcome, columns } = messages.whatIf;
   const { asItIs, changed, long } = columns;
-  const changes = whatIf.changes.map((change) => describeChange(change, undefined, messages.whatIf));
+  const changes = whatIf.changes.map((change) =>
+    describeChange(change, undefined, before.explanation, messages.whatIf),
+  );
   const fits = text.length <= maxHeadingLength;
   const originalColumn = columnOf(before, messages);
   const changedColumn = columnOf(after, messages);
@@ -64,7 +66,7 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, messages: Wh
   const [were, are] = [before, after].map(({ explanation }) =>
     describeTransactionFates(explanation, messages.explain, messages.tables.language),
   );
-  const writes = were === are ? [] : [are || differences.noWrites];
+  const writes = were === are ? [] : [differences.inChangedRun(are || differences.noWrites)];
   const sentences = [...(parts.length === 0 ? [] : [differences.all(parts)]), ...writes];
   return sentences.length === 0 ? [] : [messages.tables.sentences(sentences)];
 }
@@ -189,7 +191,12 @@ function placeOf(
 ): FirstDifferenceText {
   const part = parts.length > 1 ? parts.find((one) => one.number === number) : undefined;
   const step = part?.step ? part.step.index + 1 : undefined;
-  return { step, afterMs: part && !part.step ? part.start : undefined, round: round ?? undefined };
+  return {
+    step,
+    isAddedStep: number === null,
+    afterMs: part && !part.step ? part.start : undefined,
+    round: round ?? undefined,
+  };
 }
 
 function actionText(

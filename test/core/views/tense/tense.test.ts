@@ -140,3 +140,56 @@ test("notes, slides and explanations tell only the end of the run in the present
   );
   expect(claims).toBeGreaterThan(20);
 });
+
+/** Who casts a vote in each step. */
+async function listVoters(flags: readonly string[]): Promise<number[][]> {
+  const lines = (await run(["simulate", ...flags, "--json"])).out.trimEnd().split("\n");
+  const steps: number[][] = [];
+  for (const event of lines.map((line) => JSON.parse(line))) {
+    if (event.type === "step") steps.push([]);
+    if (event.type === "vote") steps.at(-1)?.push(event.sid);
+  }
+  return steps;
+}
+
+test(
+  "--what-if N.down tells what a server does in the same step of a run in which N fails first",
+  property,
+  async () => {
+    let compared = 0;
+    await fc.assert(
+      fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
+        const { flags, sids } = await tellStory({ ...seed, isCold: false });
+        const sid = String(sids[1 + (pick % (sids.length - 1))]);
+        const text = await print(["explain", ...flags, "--what-if", `${sid}.down`], "en");
+        const first = flags.indexOf("--leader") + 2;
+        const steps = flags
+          .slice(first)
+          .join(" ")
+          .split(/ (?=--)/);
+        const isKept = (step: string) => step !== "" && !new RegExp(`^--(fail|start|pause|resume) ${sid}$`).test(step);
+        const changed = [
+          ...flags.slice(0, first),
+          "--fail",
+          sid,
+          ...steps.filter(isKept).flatMap((step) => step.split(" ")),
+        ];
+        expect(listSids(/(?:S\d would(?: still)? lead|be no leader)/.exec(text)?.[0] ?? "?")[0] ?? null).toBe(
+          (await endingOf(changed)).leader,
+        );
+
+        const [, step, voter, deed] =
+          /round 1 of step (\d+)\..* what-if run, S(\d) (voted|cast no vote|was down)/.exec(text) ?? [];
+        if (deed === undefined) return;
+        const upToStep = steps.slice(0, Number(step));
+        const same = isKept(upToStep.at(-1) ?? "")
+          ? (await listVoters(changed))[upToStep.filter(isKept).length]
+          : undefined;
+        expect(same?.includes(Number(voter)) === true, `${flags.join(" ")}: ${text}`).toBe(deed === "voted");
+        compared++;
+      }),
+      sampleRuns(80),
+    );
+    expect(compared).toBeGreaterThan(0);
+  },
+);
