@@ -82,10 +82,7 @@ test.each([
   ],
   // The search needs four changes.
   ["rolling-restart --why-not 2", "S2 lost to S4 in round 2 of step 9: same zxid, lower sid (2 < 4)."],
-  [
-    "--servers 5 --zxid 5,8,6,8,9 --leader 5 --write 2 --fail 5 --start 5 --why-not 2",
-    /if S4 and S5 had been down all along\. But 1 unacknowledged write would have been lost\.$/,
-  ],
+  ["--zxid 8,8,9 --start 1,3,2 --why-not 2", /then S3"\. But 1 unacknowledged write would have been lost\.$/],
   [
     "--servers 3 --leader 3 --fail 1 --write 2 --fail 2,3 --wipe 2 --start 1 --why-not 2",
     /If S2 started now, S\d would win\. But 2 acknowledged writes would be lost\./,
@@ -105,11 +102,28 @@ test("for real logs, the answer says when the server went down", async () => {
   expect(out).toMatch(/^S3 was down: it went down at 09:53:45\.\n/);
 });
 
+const tools = { style: () => plainStyle("en", 80), argumentsFor: () => [], reportTruncatedTrace: () => {} };
+
 test("the answer for a live screen has the change, but no command", async () => {
   const { text } = await explain(
     { kind: "cluster", cluster: scenario("five-server-restart") },
     { format: "text", whyNot: 4 },
-    { style: () => plainStyle("en", 80), argumentsFor: () => [], reportTruncatedTrace: () => {}, isLive: true },
+    { ...tools, isLive: true },
   );
   expect(text).toMatch(/\nS4 would have won if it had started with zxid 8 instead of 7\.\n$/);
+});
+
+test("the text skips the changes that it would not tell, and the JSON still finds them", async () => {
+  const countSimulations = async (format: "text" | "json") => {
+    let count = 0;
+    const { text } = await explain(
+      { kind: "cluster", cluster: scenario("rolling-restart") },
+      { format, whyNot: 2 },
+      { ...tools, reportSimulation: () => count++ },
+    );
+    return { count, text };
+  };
+  const [short, deep] = [await countSimulations("text"), await countSimulations("json")];
+  expect(short.count).toBeLessThan(deep.count / 2);
+  expect(JSON.parse(deep.text).whyNot.smallest.changes).toHaveLength(4);
 });

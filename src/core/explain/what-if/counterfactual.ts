@@ -18,14 +18,15 @@ export interface Counterfactual {
   readonly lostWrites: WriteLoss | undefined;
 }
 
-const maxChanges = 2;
+/** The search for the text tries no more, which also makes it much faster. */
+export const maxToldChanges = 2;
 
 /** Undefined if the search found nothing that helps a reader. */
 export function findCounterfactual(
   { sid, before, loss, smallest }: WhyNot,
   view: ZooKeeperView,
 ): Counterfactual | undefined {
-  if (smallest?.kind !== "found" || smallest.changes.length > maxChanges || smallest.followersAhead) return undefined;
+  if (smallest?.kind !== "found" || smallest.followersAhead) return undefined;
   const { text, changes, raisedLeader, lostWrites } = smallest;
   const changesEpoch = changes.some(({ field }) => field === "epoch");
   // Nobody can give a server an epoch, so it is an answer only where epochs decided.

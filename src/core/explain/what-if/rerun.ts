@@ -49,6 +49,8 @@ export const maxRuns = 300;
 export interface Question {
   readonly scenario: RerunnableScenario;
   readonly sid: number;
+  /** A scenario with more changes is not tried. */
+  readonly maxChanges: number;
   /** By their changes, in `--what-if` syntax. */
   readonly runs: Map<string, RunSummary>;
 }
@@ -60,6 +62,7 @@ export class Trials {
   readonly #runner: Runner;
   readonly #before: ExplainedRun;
   readonly #runs: Question["runs"];
+  readonly #maxChanges: number;
   readonly #raisesLeader: boolean;
   readonly #keepsWrites: boolean;
   readonly #known = new Map<string, Trial | undefined>();
@@ -68,19 +71,20 @@ export class Trials {
    * With `raisesLeader`, the initial leader gets any newer data that a change gives to a follower. With `keepsWrites`,
    * a win that loses acknowledged writes does not count.
    */
-  constructor({ scenario, sid, runs }: Question, { raisesLeader = false, keepsWrites = false } = {}) {
+  constructor({ scenario, sid, maxChanges, runs }: Question, { raisesLeader = false, keepsWrites = false } = {}) {
     const { cluster, before, ...runner } = scenario;
     this.cluster = cluster;
     this.sid = sid;
     this.#runner = runner;
     this.#before = before;
     this.#runs = runs;
+    this.#maxChanges = maxChanges;
     this.#raisesLeader = raisesLeader;
     this.#keepsWrites = keepsWrites;
     this.#known.set("", { changes: [], cluster, run: summarizeRun(before) });
   }
 
-  /** Undefined if the changes make the scenario invalid, or if `maxRuns` is reached. */
+  /** Undefined if the changes are too many or make the scenario invalid, or if `maxRuns` is reached. */
   runWith(changes: readonly Change[]): Trial | undefined {
     const key = formatChanges(changes);
     if (!this.#known.has(key)) this.#known.set(key, this.#known.size < maxRuns ? this.#try(changes) : undefined);
@@ -98,6 +102,7 @@ export class Trials {
   }
 
   #try(changes: readonly Change[]): Trial | undefined {
+    if (changes.length > this.#maxChanges) return undefined;
     try {
       const cluster = this.#runner.change(this.cluster, changes);
       const ahead = this.#raisesLeader && findFollowersAhead(cluster);

@@ -25,7 +25,7 @@ import type { NoChange, SmallestChange, StartOrder, WhyNot } from "./results.ts"
 import { isHarmful } from "./write-losses.ts";
 
 /** Real logs cannot be rerun, so for logs `baseline` is their explanation. */
-export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number): WhyNot {
+export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: number, maxChanges?: number): WhyNot {
   const before = "before" in baseline ? baseline.before.explanation : baseline;
   const loss = before.others.find((other) => other.sid === sid);
   if (!loss) return { sid, before, loss: null, gaveUp: null, smallest: null };
@@ -34,7 +34,7 @@ export function runWhyNot(baseline: RerunnableScenario | Explanation, sid: numbe
     const smallest = { kind: "none", reason: "log", changes: [], text: "" } as const;
     return { sid, before, loss, gaveUp, smallest };
   }
-  return { sid, before, loss, gaveUp, smallest: findSmallestChange(baseline, sid) };
+  return { sid, before, loss, gaveUp, smallest: findSmallestChange(baseline, sid, maxChanges) };
 }
 
 function findSwitchToWinner(
@@ -58,8 +58,12 @@ type NotFound = Extract<SmallestChange, { kind: "none" }>;
 type SearchSuccess = Omit<Found, "after"> & { readonly after: Cluster };
 type SearchResult = NotFound | SearchSuccess;
 
-export function findSmallestChange(scenario: RerunnableScenario, sid: number): SmallestChange {
-  const question: Question = { scenario, sid, runs: new Map() };
+export function findSmallestChange(
+  scenario: RerunnableScenario,
+  sid: number,
+  maxChanges = Number.POSITIVE_INFINITY,
+): SmallestChange {
+  const question: Question = { scenario, sid, maxChanges, runs: new Map() };
   const practical = findPracticalChange(question);
   if (practical.kind === "none") return practical;
   // There is one attempt for each change that no other change implies.

@@ -2,7 +2,7 @@ import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import type { Explanation } from "../../explain/explanation.ts";
 import { buildConclusionWithView, clusterOf, simulateAndExplain } from "../../explain/from-source.ts";
 import { renderExplanationJson } from "../../explain/json.ts";
-import { findCounterfactual } from "../../explain/what-if/counterfactual.ts";
+import { findCounterfactual, maxToldChanges } from "../../explain/what-if/counterfactual.ts";
 import { findNextStep } from "../../explain/what-if/next-step.ts";
 import { findReasons } from "../../explain/what-if/reasons.ts";
 import { type RerunnableScenario, type Runner, runWhatIf } from "../../explain/what-if/rerun.ts";
@@ -52,7 +52,7 @@ async function explainWhyNot(
   const baseline = "others" in found ? found : { cluster: found, before: simulateAndExplain(found), ...runner };
   const { servers, expect } = "others" in baseline ? baseline : baseline.before.explanation;
   checkServers([sid], servers, "--why-not");
-  const answer = runWhyNot(baseline, sid);
+  const answer = runWhyNot(baseline, sid, options.format === "json" ? undefined : maxToldChanges);
   const met = expect?.met !== false;
   if (options.format === "json") {
     const followersAhead = answer.smallest?.kind === "found" ? answer.smallest.followersAhead : undefined;
