@@ -75,6 +75,8 @@ test.each([
     /^S3 was the leader, but lost its majority in step 2\. .* S3 would have stayed the leader if S\d had not failed\.$/,
   ],
   ["--servers 4 --partition 1,2/3,4 --why-not 1", /only 2 of 4 votes\. If the network healed now, S4 would win\.$/],
+  ["--servers 3 --leader 2 --fail 3 --fail 2 --partition 1/2,3 --why-not 1", /If S2 started now, there would still/],
+  ["--zxid 9,9,5 --leader 2 --fail 2 --pause 1 --start 2 --partition 2/1,3 --why-not 1", /If S1 resumed now, S3 would/],
   ["--servers 5 --start 1 --why-not 1", /are needed\. If S2 started now, there would still be no leader\.$/],
   [
     "--servers 4 --observers 4 --why-not 4",

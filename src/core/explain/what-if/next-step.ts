@@ -31,21 +31,24 @@ export function findNextStep(scenario: RerunnableScenario, view: ZooKeeperView, 
   if (finalLeaderOf(scenario.before.explanation) !== null) return undefined;
 
   const steps: NextStep[] = [];
-  for (const repair of listRepairs(view).slice(0, maxRepairs)) {
+  for (const repair of listRepairs(view, sid).slice(0, maxRepairs)) {
     const step = tryRepair(scenario, repair);
     if (step?.leader === sid) return step;
     if (step) steps.push(step);
   }
-  return steps.find(({ leader }) => leader !== null) ?? steps[0];
+  return steps.find(({ leader }) => leader !== null) ?? steps.find(({ repair }) => repair.kind !== "heal") ?? steps[0];
 }
 
-function listRepairs(view: ZooKeeperView): Repair[] {
+/** If server `first` is paused, resuming it comes first. */
+function listRepairs(view: ZooKeeperView, first: number): Repair[] {
   const { header, events } = view.trace;
   const actions = view.steps.map(({ step }) => step.action);
   const repairs: Repair[] = NetworkSplit.afterSteps(header.cluster, actions).isWhole ? [] : [{ kind: "heal" }];
   for (const [sid, status] of view.servers.at(events.length)) {
-    if (status.presence === "paused") repairs.push({ kind: "resume", sid });
-    else if (status.state === "DOWN") repairs.push(startOf(sid, status));
+    if (status.state === "DOWN") repairs.push(startOf(sid, status));
+    if (status.presence !== "paused") continue;
+    if (sid === first) repairs.unshift({ kind: "resume", sid });
+    else repairs.push({ kind: "resume", sid });
   }
   return repairs;
 }
