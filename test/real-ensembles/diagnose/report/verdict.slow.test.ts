@@ -14,7 +14,7 @@ const otherFolders = ["episodes/today", "episodes/yesterday", "repairs", "specia
 );
 
 const verdict =
-  /^(?:The ensemble|At the end of the logs|According to its own log|These logs do not|\S+ was elected|Writes|Some writes|No problem|Inconclusive|The input covers)/;
+  /^(?:The ensemble|At the end of the logs|According to its own log|These logs do not|S\d.* rejects? clients|\S+ was elected|Writes|Some writes|No problem|Inconclusive|The input covers)/;
 const severity = /^ +(?:Error|Warning)\b/gm;
 const cannotServe =
   /No client can write|ensemble (?:serves no|accepts no|cannot serve|does not work)|No quorum:|no leader can be elected/i;
