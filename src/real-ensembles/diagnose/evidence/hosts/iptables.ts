@@ -1,9 +1,19 @@
 import type { FirewallTool } from "../../model/finding-types/network.ts";
 import { parsePort } from "../../parse/addresses.ts";
 import type { Document } from "../pasted-text/document.ts";
+import { type FirewallState, firewallOff, firewallOn } from "./firewall-state.ts";
 
-/** Parses the output of `iptables -L` or `-S` that begins at line `at`. */
-export function parseIptablesChains(document: Document, at: number): ReadonlyMap<string, Chain> {
+/** Reads the output of `iptables -L` or `-S`, if it begins with `line`, which is line `at` of the document. */
+export function readIptables(line: string, at: number, document: Document): FirewallState | undefined {
+  const evidence = document.evidenceAt(at);
+  if (/iptables: (?:Firewall is not running|未运行防火墙)/.test(line)) return firewallOff("iptables", evidence);
+  if (!/^\s*(?:Chain INPUT \(policy|-P INPUT |:INPUT )/.test(line)) return undefined;
+  const chains = parseIptablesChains(document, at);
+  if (acceptsEverything(chains)) return firewallOff("iptables", evidence);
+  return firewallOn(toolBehind(chains), evidence, (port) => allowsPort(port, chains));
+}
+
+function parseIptablesChains(document: Document, at: number): ReadonlyMap<string, Chain> {
   const chains = new Map<string, Chain>();
   const chainOf = (name: string, policy?: string) => {
     const chain = chains.get(name) ?? { policy, rules: [] };
@@ -26,12 +36,12 @@ export function parseIptablesChains(document: Document, at: number): ReadonlyMap
   return chains;
 }
 
-export function acceptsEverything(chains: ReadonlyMap<string, Chain>): boolean {
+function acceptsEverything(chains: ReadonlyMap<string, Chain>): boolean {
   return [...chains.values()].every(({ rules, policy }) => rules.length === 0 && (policy ?? "ACCEPT") === "ACCEPT");
 }
 
 /** INPUT_ZONES shows that firewalld generates the rules, so they must be changed with `firewall-cmd`. */
-export function toolBehind(chains: ReadonlyMap<string, Chain>): FirewallTool {
+function toolBehind(chains: ReadonlyMap<string, Chain>): FirewallTool {
   return chains.has("INPUT_ZONES") ? "firewalld" : "iptables";
 }
 
@@ -45,7 +55,7 @@ interface Rule {
   readonly isInterfaceHidden?: true;
 }
 
-export interface Chain {
+interface Chain {
   /** Undefined for a user-defined chain. */
   policy: string | undefined;
   readonly rules: Rule[];
@@ -105,7 +115,7 @@ function parsePortRange(text: string): [from: number, to: number][] {
 const maxChainDepth = 10;
 
 /** For a new connection from another host. Undefined if the listed rules do not decide. */
-export function allowsPort(port: number, chains: ReadonlyMap<string, Chain>): boolean | undefined {
+function allowsPort(port: number, chains: ReadonlyMap<string, Chain>): boolean | undefined {
   const verdict = evaluateChain(port, chains, "INPUT", 0);
   return verdict === "unsure" ? undefined : verdict !== "shut";
 }
