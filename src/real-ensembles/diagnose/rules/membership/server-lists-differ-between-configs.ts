@@ -97,44 +97,60 @@ function findDifferences(configs: readonly ConfigFile[], facts: Facts): FindingO
 /** For example, zk1 is `server.1` in one file and `server.2` in another. */
 function findRenumbering(
   configs: readonly ConfigFile[],
-  all: readonly Difference[],
+  differences: readonly Difference[],
   facts: Facts,
 ): FindingOf<"members-differ"> | undefined {
-  const lines = configs.flatMap((config) =>
-    Array.from(config.servers.values(), (server) => ({ config, server, address: addressOf(server) })),
-  );
-  const places = groupBy(lines, ({ address }) => address);
-  const areAddressesUnique = places.every((place) => new Set(place.map(({ config }) => config)).size === place.length);
-  const moved = places.filter((place) => new Set(place.map(({ server }) => server.id)).size > 1);
-  const known = new Set(moved.map(([{ address }]) => address));
-  const explainsAllDifferences = all.every(({ id }) =>
-    lines.every(({ server, address }) => server.id !== id || known.has(address)),
-  );
-  if (!areAddressesUnique || !explainsAllDifferences) return undefined;
-  const idIn = (config: ConfigFile, [{ address }]: (typeof moved)[number]) =>
-    lines.find((line) => line.config === config && line.address === address)?.server.id;
-  const numbered = groupBy(configs, (config) => String(moved.map((place) => idIn(config, place))));
-  const [minority, ...others] = numbered.sort((a, b) => a.length - b.length);
+  if (configs.some(hasRepeatedAddress)) return undefined;
+  const servers = configs.flatMap((config) => [...config.servers.values()]);
+  const moved = listAddressesWithSeveralIds(servers);
+  const differing = servers.filter((server) => differences.some(({ id }) => id === server.id));
+  if (!differing.every((server) => moved.includes(addressOf(server)))) return undefined;
+
+  const numberings = groupBy(configs, (config) => String(moved.map((address) => findServerAt(address, config)?.id)));
+  const [minority, ...others] = numberings.sort((a, b) => a.length - b.length);
   const majority = others.at(-1);
   if (!minority || !majority) return undefined;
-  const renamed = moved.flatMap((place) => {
-    const id = idIn(minority[0], place);
-    const other = idIn(majority[0], place);
-    const [{ server }] = place;
-    return id === undefined || other === undefined ? [] : [{ host: server.endpoints[0]?.host ?? "", id, other }];
+  const pairs = pairServers(moved, minority[0], majority[0]);
+  const [firstPair] = pairs;
+  if (!firstPair || pairs.length < moved.length) return undefined;
+
+  const renamed = pairs.map(({ address, rare, usual }) => {
+    const host = servers.find((server) => addressOf(server) === address)?.endpoints[0]?.host ?? "";
+    return { host, id: rare.id, other: usual.id };
   });
-  if (renamed.length < moved.length) return undefined;
-  const [first] = moved;
-  const lineIn = (config: ConfigFile) => first?.find((line) => line.config === config)?.server.evidence;
-  const evidence = [minority[0], majority[0]].flatMap((config) => lineIn(config) ?? []);
-  const files = minority.map(({ file }) => file);
   const ids = sortUnique(renamed.flatMap(({ id, other }) => [id, other]));
-  const isClear = moved.length === 1 && others.length === 1 && minority.length < majority.length;
-  const right = isClear ? lineIn(majority[0])?.text.trim() : undefined;
-  const detail = { kind: "members-differ", id: ids[0] ?? 0, ids, how: "id", files, renamed } as const;
-  return findingFromFiles("error", ownersOf(files, facts), evidence, {
-    ...detail,
-    ...(right !== undefined && { right }),
+  const files = minority.map(({ file }) => file);
+  const isRightLineKnown = moved.length === 1 && others.length === 1 && minority.length < majority.length;
+  return findingFromFiles("error", ownersOf(files, facts), [firstPair.rare.evidence, firstPair.usual.evidence], {
+    kind: "members-differ",
+    id: ids[0] ?? 0,
+    ids,
+    how: "id",
+    files,
+    renamed,
+    ...(isRightLineKnown && { right: firstPair.usual.evidence.text.trim() }),
+  });
+}
+
+function hasRepeatedAddress({ servers }: ConfigFile): boolean {
+  return new Set(Array.from(servers.values(), addressOf)).size < servers.size;
+}
+
+function listAddressesWithSeveralIds(servers: readonly ConfigServer[]): string[] {
+  const byAddress = groupBy(servers, addressOf);
+  return byAddress.filter((same) => new Set(same.map(({ id }) => id)).size > 1).map(([server]) => addressOf(server));
+}
+
+function findServerAt(address: string, { servers }: ConfigFile): ConfigServer | undefined {
+  return [...servers.values()].find((server) => addressOf(server) === address);
+}
+
+/** Returns the line of each address in both files, and leaves out an address that one of them lacks. */
+function pairServers(addresses: readonly string[], rareConfig: ConfigFile, usualConfig: ConfigFile) {
+  return addresses.flatMap((address) => {
+    const rare = findServerAt(address, rareConfig);
+    const usual = findServerAt(address, usualConfig);
+    return rare && usual ? [{ address, rare, usual }] : [];
   });
 }
 

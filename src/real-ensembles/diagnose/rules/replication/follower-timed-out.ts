@@ -30,64 +30,95 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   ],
 };
 
-function findSilentFollowers(log: ServerLog, { logs, states }: Facts): FindingOf<"follower-silent">[] {
-  const { sid, roles } = log;
-  const { timeouts, dropped } = roles.followers;
-  const { quorumLost, neverSynchronised } = roles.asLeader;
+/** The lines in which a leader gave up on followers. */
+type Timeouts = NonNullable<ServerLog["roles"]["followers"]["timeouts"]>;
+
+function findSilentFollowers(log: ServerLog, facts: Facts): FindingOf<"follower-silent">[] {
+  const { asLeader, followers: tracker } = log.roles;
+  if (asLeader.quorumLost || asLeader.neverSynchronised) return [];
   // An excerpt may not show why connections closed. Assume that followers that left together have timed out.
-  const ended = isFragment(log) && logs.length === 1 ? dropped.lostTogether : new Map<string, Occurrence>();
-  const [closed] = ended.values();
-  const nobody = new Set<number>();
-  const silent = timeouts ?? (closed && { ...closed, followers: nobody, loading: nobody, late: false });
-  if (!silent || quorumLost || neverSynchronised) return [];
-  const hosts = [...new Set([...dropped.timedOutHosts, ...ended.keys()])];
-  const known = hosts.flatMap((host) => roles.followers.sidAt(host) ?? []);
-  const followers = sortUnique([...silent.followers, ...known]);
-  const timedOutOnLeader = (follower: number) =>
-    logs.some(({ sid: other, roles: { asFollower } }) => {
-      const { leaderTimeouts } = asFollower;
-      const isSame = other === follower && leaderTimeouts?.leader === sid;
-      return isSame && Math.abs((leaderTimeouts.last.ms ?? 0) - (silent.last.ms ?? 0)) < partitionWindowMs;
-    });
-  const failsToFollow = (follower: number) =>
-    logs.some((other) => other.sid === follower && other.roles.asFollower.failures > 0);
-  const hasOutdatedLog = (follower: number) => {
-    const contactMs = log.peers.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
-    return logs.every((other) => other.sid !== follower || other.until + outOfOrderMs < contactMs);
-  };
-  // A log at level WARN does not show that a follower has just connected. Nor does one that begins afterwards.
-  const coveredMs = (silent.last.ms ?? 0) - (log.first.ms ?? 0);
-  const showsConnects = log.logsState && (log.hasElectionStart || coveredMs > partitionWindowMs);
-  const wasLoading = (follower: number): boolean | undefined => {
-    const timeout = states.timeouts.findLast((one) => one.by === sid && one.follower === follower);
-    const shown =
-      timeout && !hasOutdatedLog(follower) ? states.wasSynchronizingAt(follower, timeout.evidence.ms) : undefined;
-    if (shown !== undefined) return shown;
-    const wasKnown = (log.peers.heard.get(follower)?.first ?? Number.POSITIVE_INFINITY) < (silent.last.ms ?? 0);
-    if (!silent.loading.has(follower)) return showsConnects || wasKnown ? false : undefined;
-    // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
-    return failsToFollow(follower) ? true : undefined;
-  };
-  const unidentifiedHosts = hosts.filter((host) => roles.followers.sidAt(host) === undefined);
-  const isLoading = unidentifiedHosts.length === 0 && followers.every(wasLoading);
-  const others = [...ended]
-    .filter(([, { first }]) => first.line !== silent.first.line)
-    // `silent` has counted the timeouts.
-    .map(([host, seen]) => (timeouts && dropped.timedOutHosts.includes(host) ? { ...seen, count: 0 } : seen));
-  const loading = isLoading && followers.length > 0;
+  const isOnlyExcerpt = isFragment(log) && facts.logs.length === 1;
+  const closedByHost = isOnlyExcerpt ? tracker.dropped.lostTogether : new Map<string, Occurrence>();
+  const timeouts = tracker.timeouts ?? assumeTimeout(closedByHost);
+  if (!timeouts) return [];
+
+  const hosts = [...new Set([...tracker.dropped.timedOutHosts, ...closedByHost.keys()])];
+  const followers = sortUnique([...timeouts.followers, ...hosts.flatMap((host) => tracker.sidAt(host) ?? [])]);
+  const unidentifiedHosts = hosts.filter((host) => tracker.sidAt(host) === undefined);
+  const ended = closedByHost.size > 0;
+
+  const wereLoading = followers.map((follower) => wasLoading(follower, timeouts, log, facts));
+  const areAllLoading = unidentifiedHosts.length === 0 && wereLoading.every((answer) => answer === true);
   const mayBeLoading =
-    followers.length > 0 ? followers.some((follower) => wasLoading(follower) !== false) : !showsConnects && !closed;
-  const isLimitUnknown = !isLoading && !silent.late && mayBeLoading;
+    followers.length > 0 ? wereLoading.some((answer) => answer !== false) : !showsConnects(log, timeouts) && !ended;
+  const loading = areAllLoading && followers.length > 0;
+  const isLimitUnknown = !areAllLoading && !timeouts.late && mayBeLoading;
+
+  const lines = [timeouts, ...listOtherClosings(closedByHost, timeouts, log)];
   return [
-    findingFromLogs(loading ? "error" : "warning", [sid], [silent, ...others], {
+    findingFromLogs(loading ? "error" : "warning", [log.sid], lines, {
       kind: "follower-silent",
       followers,
       hosts: unidentifiedHosts,
-      ended: closed !== undefined,
-      late: silent.late,
+      ended,
+      late: timeouts.late,
       ...(loading && { loading }),
       ...(isLimitUnknown && { isLimitUnknown }),
-      mutual: followers.length > 0 && followers.every(timedOutOnLeader),
+      mutual: followers.length > 0 && followers.every((follower) => timedOutOnLeader(follower, timeouts, log, facts)),
     }),
   ];
+}
+
+function assumeTimeout(closedByHost: ReadonlyMap<string, Occurrence>): Timeouts | undefined {
+  const [firstClosed] = closedByHost.values();
+  return firstClosed && { ...firstClosed, followers: new Set(), loading: new Set(), late: false };
+}
+
+/** A connection that `timeouts` has counted already is quoted, but not counted again. */
+function listOtherClosings(
+  closedByHost: ReadonlyMap<string, Occurrence>,
+  timeouts: Timeouts,
+  leaderLog: ServerLog,
+): Occurrence[] {
+  const tracker = leaderLog.roles.followers;
+  const countedHosts = tracker.timeouts ? tracker.dropped.timedOutHosts : [];
+  return [...closedByHost]
+    .filter(([, { first }]) => first.line !== timeouts.first.line)
+    .map(([host, closing]) => (countedHosts.includes(host) ? { ...closing, count: 0 } : closing));
+}
+
+/** Whether the follower was still copying the leader's data when it timed out. Undefined if no log shows that. */
+function wasLoading(follower: number, timeouts: Timeouts, leaderLog: ServerLog, facts: Facts): boolean | undefined {
+  const byOwnLog = wasLoadingByOwnLog(follower, leaderLog, facts);
+  if (byOwnLog !== undefined) return byOwnLog;
+  if (timeouts.loading.has(follower)) {
+    // At level INFO, a leader does not log that a follower is in sync. Only the follower's own failure shows it.
+    const failsToFollow = facts.logs.some(({ sid, roles }) => sid === follower && roles.asFollower.failures > 0);
+    return failsToFollow ? true : undefined;
+  }
+  const firstContactMs = leaderLog.peers.heard.get(follower)?.first ?? Number.POSITIVE_INFINITY;
+  const wasKnownBefore = firstContactMs < (timeouts.last.ms ?? 0);
+  return showsConnects(leaderLog, timeouts) || wasKnownBefore ? false : undefined;
+}
+
+function wasLoadingByOwnLog(follower: number, leaderLog: ServerLog, { logs, states }: Facts): boolean | undefined {
+  const timeout = states.timeouts.findLast((other) => other.by === leaderLog.sid && other.follower === follower);
+  const lastContactMs = leaderLog.peers.heard.get(follower)?.last ?? Number.NEGATIVE_INFINITY;
+  const isOutdated = logs.every(({ sid, until }) => sid !== follower || until + outOfOrderMs < lastContactMs);
+  return timeout && !isOutdated ? states.wasSynchronizingAt(follower, timeout.evidence.ms) : undefined;
+}
+
+/** A log at level WARN does not show that a follower has just connected. Nor does one that begins afterwards. */
+function showsConnects({ first, logsState, hasElectionStart }: ServerLog, timeouts: Timeouts): boolean {
+  const coveredMs = (timeouts.last.ms ?? 0) - (first.ms ?? 0);
+  return logsState && (hasElectionStart || coveredMs > partitionWindowMs);
+}
+
+/** Whether the follower also gave up on this leader, at about the same time. */
+function timedOutOnLeader(follower: number, timeouts: Timeouts, leaderLog: ServerLog, { logs }: Facts): boolean {
+  return logs.some(({ sid, roles }) => {
+    const { leaderTimeouts } = roles.asFollower;
+    if (sid !== follower || leaderTimeouts?.leader !== leaderLog.sid) return false;
+    return Math.abs((leaderTimeouts.last.ms ?? 0) - (timeouts.last.ms ?? 0)) < partitionWindowMs;
+  });
 }
