@@ -80,6 +80,9 @@ test.each([
 
 test.each([
   ["simulate", "servers: 3\nleader: 7\n"],
+  ["simulate", "{ servers: 3, leader: 7 }"],
+  ["simulate", "servers: 3\nsteps: [fail: 3\n"],
+  ["explain", '{"type":"trace","version":1}\n{\n{}\n'],
   ["table", "2\n3\n"],
 ])("%s does not suggest ignoring the pipe %j", async (command, stdin) => {
   expect((await runAndGetErrors([command], { stdin })).join()).not.toContain("/dev/null");
