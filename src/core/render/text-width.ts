@@ -14,7 +14,7 @@ export function heightOf(text: string, columns: number | undefined): number {
 }
 
 /** Chinese terms that must not be split across lines. */
-const terms = ["选举轮次", "選舉輪次", "未启动", "未啟動"];
+const terms = ["选举轮次", "選舉輪次", "未运行", "未執行"];
 const inTerm = terms
   .flatMap((term) => [...term].slice(1).map((_, at) => `(?<=${term.slice(0, at + 1)})${term.slice(at + 1)}`))
   .join("|");

@@ -68,7 +68,7 @@ export const shortSessions: SessionShortMessages = {
     simulated: () => undefined,
   },
   away: (absence) =>
-    ({ off: "未启动", down: "已宕机", stopped: "已停止", paused: "暂停中", "cut-off": "与 ZooKeeper 断开" })[absence],
+    ({ off: "未运行", down: "已宕机", stopped: "已停止", paused: "暂停中", "cut-off": "与 ZooKeeper 断开" })[absence],
 };
 
 export const sessionCaptions: ShortFactMessages<SessionFact> = {

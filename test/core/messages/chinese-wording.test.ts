@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { messages } from "../../../src/core/messages/election-table.zh-CN.ts";
+import { run } from "../../cli/fake-io.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
 test.each([
@@ -21,4 +22,10 @@ test("the votes column has the same colon for one candidate and for several", ()
 test("only the lessons and the glossary, which introduce the word, call the leader 领导者", () => {
   const files = chineseTexts.filter((text) => text["zh-CN"].includes("领导者")).map(({ file }) => file);
   expect(files.filter((file) => !/screens|glossary/.test(file))).toEqual([]);
+});
+
+test("the table does not say that a server which is marked as down has never started", async () => {
+  const stdin = "sid,zxid,state\n1,9,looking\n2,8,looking\n3,9,down\n";
+  const { out } = await run(["simulate", "-", "--lang", "zh-CN"], { stdin });
+  expect(out).toMatch(/S1 当选 +LEADING +FOLLOWING +未运行/);
 });
