@@ -6,9 +6,7 @@ import { buildContainerServer, serverIdVariables, serverListVariables, type Unev
 import { type Variable, Variables } from "./env-variables.ts";
 import { isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import { parsePortMappings, parsePublishedPorts, suppliesConfig } from "./ports-and-volumes.ts";
-
-const optionWithoutValue =
-  /^(?:-[dhitP]+|--(?:detach|interactive|tty|rm|init|privileged|publish-all|read-only)|--[\w-]+=.*)$/;
+import { type RunOption, splitRunOptions, type Word } from "./run-options.ts";
 
 /** These inspect a container instead of starting the server. */
 const inspectionCommand = /^(?:.*\/)?(?:(?:ba|a|da|z)?sh|cat|ls|env|id|echo|printenv|nc|ping|zkCli\.sh)$/;
@@ -54,30 +52,6 @@ interface StartedContainer extends DefinedContainer {
   readonly firstLine: number;
 }
 
-interface Word {
-  readonly text: string;
-  readonly line: number;
-}
-
-interface RunOption {
-  readonly name: string;
-  readonly value: string;
-  readonly line: number;
-}
-
-/** Splits the words after `run` into its options and the rest: the image and its command. */
-function splitOptions(words: readonly Word[]): { options: RunOption[]; rest: Word[] } {
-  const options: RunOption[] = [];
-  let at = words.findIndex(({ text }) => text === "run") + 1;
-  for (; words[at]?.text.startsWith("-"); at++) {
-    const { text, line } = words[at] as Word;
-    const [, name = text, inside] = /^(--[\w-]+)=(.*)$/s.exec(text) ?? [];
-    const value = inside ?? (optionWithoutValue.test(text) ? "" : (words[++at]?.text ?? ""));
-    options.push({ name, value, line });
-  }
-  return { options, rest: words.slice(at) };
-}
-
 function readVariables(options: readonly RunOption[]): Map<string, Variable> {
   const variables = new Map<string, Variable>();
   for (const { name, value, line } of options) {
@@ -103,7 +77,7 @@ function parseCommand(
   hasNetworkConnect: boolean,
 ): StartedContainer | undefined {
   const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
-  const { options, rest } = splitOptions(words);
+  const { options, rest } = splitRunOptions(words);
   const [image, command] = rest;
   if (!image || (command && inspectionCommand.test(command.text))) return undefined;
   const valuesOf = (pattern: RegExp) => options.filter(({ name }) => pattern.test(name)).map(({ value }) => value);
@@ -124,7 +98,7 @@ function parseCommand(
   const neighbours = findNeighbours(valuesOf(/^--net(?:work)?$/).at(-1), isLinked);
   const ports = valuesOf(/^(?:-p|--publish)$/);
   // All ports are published, or the container has its own IP address.
-  const areAllPortsOpen = has(/^(?:-[dhitP]*P[dhitP]*|--publish-all|--ip)$/);
+  const areAllPortsOpen = has(/^(?:-P|--publish-all|--ip)$/);
   const published = neighbours && !areAllPortsOpen ? parsePublishedPorts(ports) : undefined;
   const mounts = valuesOf(/^(?:-v|--volume|--mount|--env-file)$/);
   const hasMountedConfig = mounts.some((mount) => /conf|\.cfg|\.properties|\.env/.test(mount));

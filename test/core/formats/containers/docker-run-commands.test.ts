@@ -32,3 +32,31 @@ test.each([
   "docker run -e ZOO_MY_ID=1",
   "I used docker run, and it did not work",
 ])("%s yields no server", (text) => expect(parseDockerRunCommands(text)).toEqual([]));
+
+test.each([
+  "-h zk1",
+  "-hzk1",
+  "-p2181:2181",
+  "-dp 2181:2181",
+  "-dith zk1",
+  "-d=true",
+  "-q",
+  "--no-healthcheck",
+  "--oom-kill-disable",
+  "--sig-proxy=false",
+  "--memory-swap -1",
+  "--replace",
+])("the option %s takes as many words as it does in Docker or Podman", (option) => {
+  const variables = `-e ZOO_MY_ID=2 -e "ZOO_SERVERS=${list}"`;
+  const plain = parseAndSummarize(`docker run ${variables} zookeeper:3.9`);
+  expect(plain).toHaveLength(1);
+  expect(parseAndSummarize(`docker run ${option} ${variables} zookeeper:3.9`)).toEqual(plain);
+  expect(parseAndSummarize(`docker run ${variables} ${option} zookeeper:3.9`)).toEqual(plain);
+});
+
+test("a value that is attached to a short option counts", () => {
+  const [server] = parseDockerRunCommands(
+    `docker run -dp2888:2888 -p=3888:3888 -eZOO_MY_ID=2 -e"ZOO_SERVERS=${list}" -- zookeeper`,
+  );
+  expect(server).toMatchObject({ image: "zookeeper", myid: { text: "2" }, published: [2888, 3888] });
+});
