@@ -38,6 +38,7 @@ const problems: Samples<ErrorCode> = {
   emptyFile: ["emptyFile"],
   isLog: ["isLog"],
   isStatus: ["isStatus"],
+  unreadRunCommand: ["unreadRunCommand"],
   unfilledVariable: ["unfilledVariable", "ZK_SERVERS"],
   isTemplate: ["isTemplate", "{{ host }}"],
   isKeeper: ["isKeeper", "zk-elect simulate --servers 3 --protocol raft"],

@@ -16,17 +16,81 @@ export interface DefinedContainer extends Omit<ComposeServer, "name"> {
   readonly name: string | undefined;
 }
 
+/** Options such as `-H HOST` may come before `run`. */
+const runCommand = /\b(?:docker|podman)(?: +-\S+(?: +[^\s-]\S*)?){0,5} +(?:container +)?run\b/;
+
+/** A command, with its variables expanded. `line` counts from 1. */
+interface RunCommand {
+  readonly line: number;
+  readonly options: readonly RunOption[];
+  /** The image and its command. */
+  readonly rest: readonly Word[];
+  /** Lines of options that lack the backslash before them, as in PowerShell. */
+  readonly strayLines: readonly string[];
+}
+
+function listRunCommands(text: string): RunCommand[] {
+  const lines = splitLines(text);
+  return lines.flatMap((line, from) => {
+    if (!runCommand.test(line)) return [];
+    let to = from;
+    while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
+    let end = to + 1;
+    while (/^\s*--?\w/.test(lines[end] ?? "")) end++;
+    return unrollLoop(lines, from, to).map((expanded) => {
+      const words = expanded.flatMap((part, index) =>
+        splitShellWords(part).map((word) => ({ text: word, line: from + index + 1 })),
+      );
+      return { line: from + 1, ...splitRunOptions(words), strayLines: lines.slice(to + 1, end) };
+    });
+  });
+}
+
+const idAssignment = new RegExp(`(?:${serverIdVariables.join("|")})=`);
+
+/** The first lines of the commands that set a server's id, and that `parseDockerRunCommands` does not read in full. */
+export function findUnreadRunCommands(text: string): number[] {
+  const unread = listRunCommands(text).filter((command) => {
+    if (setsIdElsewhere(command)) return true;
+    const variables = readVariables(command.options);
+    // Unlike `cat` and a bare shell, `bash -c` may start the server.
+    const hasScript = isInspection(command) && command.rest[2]?.text === "-c";
+    return serverIdVariables.some((name) => variables.has(name)) && (hasScript || !isReadable(command));
+  });
+  return [...new Set(unread.map(({ line }) => line))];
+}
+
+/** After the image, as in a second command on the line, or because a word was mistaken for the image. */
+function setsIdElsewhere({ rest, strayLines }: RunCommand): boolean {
+  const withoutComment = rest
+    .map(({ text }) => text)
+    .join(" ")
+    .replace(/(?:^| )#.*/s, "");
+  return [withoutComment, ...strayLines].some((text) => idAssignment.test(text));
+}
+
+/** Such as a part of an unquoted server list, or the end of a line in PowerShell or cmd.exe. */
+const notAnImage = /=|:\d+:\d+|^[`^]$/;
+
+function isReadable({ options, rest: [image] }: RunCommand): boolean {
+  const variables = readVariables(options);
+  const isFromShell = (name: string) => variables.get(name)?.value.startsWith("$");
+  return (
+    image !== undefined &&
+    !notAnImage.test(image.text) &&
+    ![...serverIdVariables, ...serverListVariables].some(isFromShell)
+  );
+}
+
+function isInspection({ rest: [, command] }: RunCommand): boolean {
+  return command !== undefined && inspectionCommand.test(command.text);
+}
+
 /** Skips servers that look standalone. */
 export function parseDockerRunCommands(text: string): DefinedContainer[] {
-  const lines = splitLines(text);
   const hasNetworkConnect = /\b(?:docker|podman) network connect\b/.test(text);
   const isEnsemble = /^[^\S\n]*server\.\d+ *=/m.test(text);
-  const servers = lines.flatMap((line, at) => {
-    if (!/\b(?:docker|podman) (?:container )?run\b/.test(line)) return [];
-    let to = at;
-    while (/\\\s*$/.test(lines[to] ?? "") && to + 1 < lines.length) to++;
-    return unrollLoop(lines, at, to).flatMap((own) => parseCommand(own, at + 1, hasNetworkConnect) ?? []);
-  });
+  const servers = listRunCommands(text).flatMap((command) => parseCommand(command, hasNetworkConnect) ?? []);
   const found = isEnsemble ? servers : markUnlisted(servers);
   return found.flatMap(({ hasMountedConfig, setsIdOrServerList, firstLine, ...server }) =>
     setsIdOrServerList || isEnsemble || server.unlisted !== undefined ? [server] : [],
@@ -70,27 +134,18 @@ function findNeighbours(network: string | undefined, isLinked: boolean): Compose
   return hasNoDns ? [] : "untold";
 }
 
-/** Undefined if the command does not start ZooKeeper, or uses shell variables for its settings. */
-function parseCommand(
-  lines: readonly string[],
-  first: number,
-  hasNetworkConnect: boolean,
-): StartedContainer | undefined {
-  const words = lines.flatMap((line, at) => splitShellWords(line).map((text): Word => ({ text, line: first + at })));
-  const { options, rest } = splitRunOptions(words);
-  const [image, command] = rest;
-  if (!image || (command && inspectionCommand.test(command.text))) return undefined;
+/** Undefined if the command does not start ZooKeeper, or cannot be read. */
+function parseCommand(command: RunCommand, hasNetworkConnect: boolean): StartedContainer | undefined {
+  const { options, line: first } = command;
+  const [image] = command.rest;
+  if (!image || !isReadable(command) || isInspection(command)) return undefined;
   const valuesOf = (pattern: RegExp) => options.filter(({ name }) => pattern.test(name)).map(({ value }) => value);
   const has = (pattern: RegExp) => valuesOf(pattern).length > 0;
   const variables = readVariables(options);
   const setsIdOrServerList = [...serverIdVariables, ...serverListVariables].some((one) => variables.has(one));
   const isZooKeeper = setsIdOrServerList || variablesOfImage(image.text) !== undefined;
-  if (
-    !isZooKeeper ||
-    (isClientImage(image.text) && !serverIdVariables.some((one) => variables.has(one))) ||
-    [...variables].some(([key, { value }]) => key.startsWith("ZOO") && value.startsWith("$"))
-  )
-    return undefined;
+  const setsId = serverIdVariables.some((one) => variables.has(one));
+  if (!isZooKeeper || (!setsId && (isClientImage(image.text) || setsIdElsewhere(command)))) return undefined;
   const version = parseImageVersion(image.text, () => image.line);
   const name = valuesOf(/^--name$/).at(-1) || undefined;
   const label = name ?? image.text;

@@ -167,6 +167,6 @@ function addInput(given: InputStore, file: string, input: Input, manifests: Mani
       given.observations.push(input.observations);
       break;
     default:
-      input.kind satisfies "helm-values" | "unrelated-objects" | "template" | "unread-yaml";
+      input.kind satisfies "helm-values" | "unrelated-objects" | "template" | "unread-yaml" | "unread-command";
   }
 }

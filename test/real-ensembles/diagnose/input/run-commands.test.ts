@@ -1,0 +1,52 @@
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { serverLines } from "../support/compose-builder.ts";
+
+const listOption = `-e "ZOO_SERVERS=${serverLines()}"`;
+const command = (sid: number, id: number | string = sid) =>
+  `docker run -d --name zk${sid} -h zk${sid} --network zk -e ZOO_MY_ID=${id} ${listOption} zookeeper:3.9`;
+
+const diagnose = (...lines: string[]) => run(["diagnose", "-"], { stdin: `${lines.join("\n")}\n` });
+
+test.each([
+  ["has -h", command(3, 2)],
+  ["goes to another host", command(3, 2).replace("docker", "docker -H ssh://c")],
+  ["has a shell variable for another setting", command(3, 2).replace("-d", "-e ZOO_LOG4J_PROP=$LEVEL")],
+])("a duplicate id is found in a command that %s", async (_, third) => {
+  const { code, out } = await diagnose(command(1), command(2), third);
+  expect([code, out]).toEqual([1, expect.stringContaining("[duplicate-sid]")]);
+});
+
+test.each([
+  ["takes its id from the shell", command(3, "$ID")],
+  ["has an unknown switch", command(3).replace("-e", "--new-switch -e")],
+  ["has its options in a variable", command(3).replace("-d", "$OPTIONS")],
+  ["has no image", command(3).replace(" zookeeper:3.9", "")],
+  ["has its options after the image", "docker run zookeeper:3.9 -e ZOO_MY_ID=3"],
+  ["has an unquoted list", command(3).replaceAll('"', "")],
+  ["is written for PowerShell", command(3).replaceAll(" -e", " `\n  -e")],
+  ["runs a script", `${command(3)} bash -c "zkServer.sh start-foreground"`],
+])("a command that %s is named, and the others get no all-clear", async (_, third) => {
+  const { code, out, err } = await diagnose(command(1), command(2), third);
+  expect(err).toContain("-:3: this docker run command sets a server's id, but could not be read");
+  expect([code, out]).toEqual([4, expect.not.stringContaining("No problem found")]);
+  expect(await diagnose(third)).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("-:1: this docker run command"),
+  });
+});
+
+test("a comment, and a command that only looks into the image, are no servers", async () => {
+  const result = await diagnose(
+    `${command(1)} # ZOO_MY_ID=2 on the next host`,
+    command(2),
+    command(3),
+    `${command(3)} cat /conf/zoo.cfg`,
+  );
+  expect(result).toMatchObject({ code: 0, err: "" });
+});
+
+test("the output of env, which the error asks for, is read", async () => {
+  const env = (id: number) => `$ docker exec zk env\nHOSTNAME=zk\nZOO_MY_ID=${id}\nZOO_SERVERS=${serverLines()}`;
+  expect((await diagnose(env(1), env(2), env(2))).out).toContain("[duplicate-sid]");
+});
