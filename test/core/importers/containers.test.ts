@@ -264,3 +264,11 @@ test("a scenario that mentions KRaft is still read as a scenario", async () => {
   );
   expect(servers).toHaveLength(3);
 });
+
+test("a list of several lines is refused for Bitnami's image, which reads only the first", async () => {
+  const service = (sid: number) =>
+    `  zk${sid}: { image: bitnami/zookeeper, environment: { ZOO_SERVER_ID: ${sid}, ZOO_SERVERS: "zk1:2888:3888\\nzk2:2888:3888" } }\n`;
+  const compose = `services:\n${service(1)}${service(2)}`;
+  expect(await problemsOf(compose, "f")).toEqual([expect.stringMatching(/^f:2: ZOO_SERVERS has several lines/)]);
+  expect(await problemsOf(compose.replaceAll("\\n", ","), "f")).toEqual([]);
+});

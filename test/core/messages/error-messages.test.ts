@@ -39,6 +39,7 @@ const problems: Samples<ErrorCode> = {
   isLog: ["isLog"],
   isStatus: ["isStatus"],
   unreadRunCommand: ["unreadRunCommand"],
+  listOnSeveralLines: ["listOnSeveralLines", "ZOO_SERVERS"],
   unfilledVariable: ["unfilledVariable", "ZK_SERVERS"],
   isTemplate: ["isTemplate", "{{ host }}"],
   isKeeper: ["isKeeper", "zk-elect simulate --servers 3 --protocol raft"],

@@ -108,7 +108,7 @@ export function buildContainerServer(
     name,
     image,
     settings: [
-      { key: "dataDir", value: profile.dataDir, line: variables.definitionLine, column: 1 },
+      readDataDir(profile, variables),
       ...readSettings(profile, variables, externalInfluences.length === 0).map((one) =>
         isUnknownImage ? { ...one, isAssumed: true } : one,
       ),
@@ -129,6 +129,13 @@ export function buildContainerServer(
       ...findUnknownValues(profile, given),
     ],
   };
+}
+
+function readDataDir({ dataDir, dataDirVariable }: ImageProfile, variables: Variables): Property {
+  const given = dataDirVariable === undefined ? undefined : variables.get(dataDirVariable);
+  const isKnown = given !== undefined && given.value !== "" && !hasPlaceholder(given.value);
+  const { value, line } = isKnown ? given : { value: dataDir, line: variables.definitionLine };
+  return { key: "dataDir", value, line, column: 1 };
 }
 
 function readServerLines(list: Variable | undefined, profile: ImageProfile, isUnknownImage: boolean) {
@@ -254,7 +261,7 @@ interface ListEntry {
 }
 
 /** The reason why a Docker image cannot use the server list in an environment variable such as ZOO_SERVERS. */
-type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry";
+type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry" | "several-lines";
 
 interface ServerList {
   /** Empty if a placeholder makes the list unreadable. */
@@ -295,13 +302,10 @@ function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[
   });
 }
 
-/** Splits `zk1:2888:3888;zk2:2888:3888`. An entry may start with its id, as in `1|zk1:2888:3888`. */
+/** Confluent's template numbers the entries of `zk1:2888:3888;zk2:2888:3888` by their position. */
 function splitAtSemicolons(list: string): ListEntry[] {
   const parts = list.split(";").filter((part) => part.trim() !== "");
-  return parts.map((part, index) => {
-    const [, id = index + 1, value = part] = /^\s*(\d+)\|(.*)$/.exec(part) ?? [];
-    return { key: `server.${id}`, value: value.trim() };
-  });
+  return parts.map((part, index) => ({ key: `server.${index + 1}`, value: part.trim() }));
 }
 
 function findListProblem(
@@ -310,11 +314,24 @@ function findListProblem(
   format: ImageProfile["listFormat"],
 ): ListProblem | undefined {
   if (format === undefined || entries.length === 0) return undefined;
-  if (format === "semicolons") return list.split(";").some((part) => part.trim() === "") ? "empty-entry" : undefined;
-  if (format === "addresses") return isAddressList(list) ? undefined : "list-format";
+  if (format === "semicolons") return findSemicolonListProblem(list);
+  if (format === "addresses") return findAddressListProblem(list);
   if (!list.includes("=")) return "bare-addresses";
   const hasClientPort = entries.some(({ value }) => /:\d+(?::\w+)?;(?:[^;=]*:)?\d+$/.test(value));
   return format === "lines-without-client-port" && hasClientPort ? "client-port-suffix" : undefined;
+}
+
+/** Confluent's template reads no id before an address, as in `1|zk1:2888:3888`. */
+function findSemicolonListProblem(list: string): ListProblem | undefined {
+  const parts = list.split(";").map((part) => part.trim());
+  if (parts.some((part) => /^\d+\|/.test(part))) return "list-format";
+  return parts.includes("") ? "empty-entry" : undefined;
+}
+
+/** Bitnami's script splits the list with `read`, which stops at the first line break. */
+function findAddressListProblem(list: string): ListProblem | undefined {
+  if (!isAddressList(list)) return "list-format";
+  return /\n[\s,;]*[^\s,;]/.test(list) ? "several-lines" : undefined;
 }
 
 /** As Bitnami's `zookeeper_validate`: all entries are `host:port:port`, and either all or none end with `::ID`. */

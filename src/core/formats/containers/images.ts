@@ -20,6 +20,8 @@ export interface ImageProfile {
   readonly variables: ImageVariables;
   readonly listFormat?: "lines" | "lines-without-client-port" | "addresses" | "semicolons";
   readonly dataDir: string;
+  /** Replaces `dataDir`. The image then writes myid there too. */
+  readonly dataDirVariable?: string;
   /** What the image runs unless a manifest has `command`. It writes zoo.cfg and myid, and then starts the server. */
   readonly entrypoint?: string;
   /** The variable for each zoo.cfg setting. */
@@ -60,6 +62,7 @@ export const officialImage: ImageProfile = {
   variables: { id: "ZOO_MY_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
   listFormat: "lines",
   dataDir: "/data",
+  dataDirVariable: "ZOO_DATA_DIR",
   entrypoint: "/docker-entrypoint.sh zkServer.sh start-foreground",
   settings: { ...officialSettings, standaloneEnabled: "ZOO_STANDALONE_ENABLED" },
   defaults: { tickTime: "2000", initLimit: "5", syncLimit: "2" },
@@ -194,7 +197,7 @@ export interface Setup extends ImageVariables {
 
 export function describeSetup({ variables }: ImageProfile, read: (name: string) => string | undefined): Setup {
   const list = read(variables.list);
-  const isNumbered = list !== undefined && !/\bserver\.\d+=|::\d|\d\|/.test(list);
+  const isNumbered = list !== undefined && !/\bserver\.\d+=|::\d/.test(list);
   return { ...variables, isIdSet: read(variables.id) !== undefined, isListSet: list !== undefined, isNumbered };
 }
 

@@ -57,9 +57,11 @@ export function containerOf(server: DefinedContainer, source: SourceText, origin
 /** Empty unless the ids are 1, 2, 3 and so on, in order. */
 function listedAddresses({ settings }: DefinedContainer): string[] {
   const lines = settings.filter(({ key }) => key.startsWith("server."));
-  const addresses = lines.flatMap(({ key, value }, index) =>
-    key === `server.${index + 1}` ? (/^[^\s:;]+:\d+:\d+(?::observer)?(?=;|$)/.exec(value) ?? []) : [],
-  );
+  const addresses = lines.flatMap(({ key, value }, index) => {
+    const position = String(index + 1);
+    const [, id = position, address] = /^(?:(\d+)\|)?([^\s:;]+:\d+:\d+(?::observer)?)(?=;|$)/.exec(value) ?? [];
+    return address !== undefined && key === `server.${position}` && id === position ? address : [];
+  });
   return addresses.length === lines.length ? addresses : [];
 }
 

@@ -50,3 +50,13 @@ test("the output of env, which the error asks for, is read", async () => {
   const env = (id: number) => `$ docker exec zk env\nHOSTNAME=zk\nZOO_MY_ID=${id}\nZOO_SERVERS=${serverLines()}`;
   expect((await diagnose(env(1), env(2), env(2))).out).toContain("[duplicate-sid]");
 });
+
+test.each([
+  ["/zk", 1],
+  ["/data", 0],
+])("with ZOO_DATA_DIR=/zk, a missing %s/myid gives exit code %i", async (folder, code) => {
+  const commands = [1, 2, 3].map((sid) => command(sid).replace("-d", "-e ZOO_DATA_DIR=/zk"));
+  const session = [`$ cat ${folder}/myid`, `cat: ${folder}/myid: No such file or directory`];
+  const result = await diagnose(...commands, ...session);
+  expect([result.code, result.out.includes("[myid-missing]")]).toEqual([code, code === 1]);
+});

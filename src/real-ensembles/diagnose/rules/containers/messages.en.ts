@@ -1,3 +1,4 @@
+import { confluentImage } from "../../../../core/formats/containers/images.ts";
 import { list, plural, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -33,13 +34,15 @@ function serverListFix({ hosts, id, list: variable, scaled, areWorkloads, pods }
 
 export const messages = {
   "bad-variable": {
-    what: ({ name, problem, containers }) => {
+    what: ({ name, problem, id, containers }) => {
+      const vendor = id === confluentImage.variables.id ? "Confluent" : "Bitnami";
       const where = containers.length === 0 ? "" : ` for ${list(containers)}`;
       return {
-        "list-format": `${name} is not in the format that Bitnami's image expects.`,
+        "list-format": `${name} is not in the format that ${vendor}'s image expects.`,
         "bare-addresses": `${name} has addresses without "server.N=". The official image requires that prefix.`,
         "client-port-suffix": `${name} has client ports after a semicolon, which ZooKeeper 3.4 does not support.`,
         "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line into the configuration.`,
+        "several-lines": `${name} has several lines, but Bitnami's image reads only the first.`,
         "no-client-port": `${name} is not set${where}.`,
         "no-id": `${name} is not set${where}, although a server list is configured.`,
       }[problem];
@@ -47,6 +50,8 @@ export const messages = {
     effect: ({ problem }) => {
       if (problem === "bare-addresses")
         return "The image writes no server lines into zoo.cfg, so the servers do not form an ensemble.";
+      if (problem === "several-lines")
+        return "The servers on the other lines are missing from zoo.cfg. If the first line has only one server, each container runs standalone.";
       return problem === "list-format" ? "The servers do not start as an ensemble." : "The container exits at startup.";
     },
     fix: (finding, names) => {
@@ -58,6 +63,7 @@ export const messages = {
       if (problem === "client-port-suffix")
         return `Remove the semicolon and the client port from each entry of ${name}.`;
       const correction = `Write the list in this format on all containers: ${formatCorrectedServerList(finding)}.`;
+      if (problem === "several-lines") return addStepsForExistingData(names, finding, correction);
       return problem === "bare-addresses"
         ? addStepsForExistingData(names, finding, `${correction} For ZooKeeper 3.4, leave out ";2181".`)
         : correction;

@@ -1,3 +1,4 @@
+import { confluentImage } from "../../../../core/formats/containers/images.ts";
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, numberSteps, setting } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -32,19 +33,23 @@ function serverListFix({ hosts, id, list: variable, scaled, areWorkloads, pods }
 
 export const messages = {
   "bad-variable": {
-    what: ({ name, problem, containers }) => {
+    what: ({ name, problem, id, containers }) => {
+      const vendor = id === confluentImage.variables.id ? "Confluent" : "Bitnami";
       const who = containers.length === 0 ? "容器" : `${list(containers)} `;
       return {
-        "list-format": `${name} 的格式不符合 Bitnami 镜像的要求。`,
+        "list-format": `${name} 的格式不符合 ${vendor} 镜像的要求。`,
         "bare-addresses": `${name} 中的地址缺少官方镜像要求的“server.N=”前缀。`,
         "client-port-suffix": `${name} 在分号后写了客户端端口，但 ZooKeeper 3.4 不支持这种写法。`,
         "empty-entry": `${name} 中多了一个分号，镜像会因此写出一个空的 server 行。`,
+        "several-lines": `${name} 写成了多行，但 Bitnami 镜像只读取第一行。`,
         "no-client-port": `${who}没有设置 ${name}。`,
         "no-id": `${who}有服务器列表，但没有设置 ${name}。`,
       }[problem];
     },
     effect: ({ problem }) => {
       if (problem === "bare-addresses") return "镜像不会在 zoo.cfg 中写出 server 行，这些服务器无法组成集群。";
+      if (problem === "several-lines")
+        return "其余各行的服务器不会写入 zoo.cfg。如果第一行只有一台服务器，每个容器都会以单机模式运行。";
       return problem === "list-format" ? "这些服务器无法以集群方式启动。" : "容器在启动时退出。";
     },
     fix: (finding, names) => {
@@ -54,6 +59,7 @@ export const messages = {
       if (problem === "no-id") return `把每个容器的 ${name} 设为该容器在服务器列表中的序号（从 1 开始）。`;
       if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
       const correction = `在所有容器上按以下格式写列表：${formatCorrectedServerList(finding)}。`;
+      if (problem === "several-lines") return addStepsForExistingData(names, finding, correction);
       return problem === "bare-addresses"
         ? addStepsForExistingData(names, finding, `${correction}ZooKeeper 3.4 要去掉“;2181”。`)
         : correction;

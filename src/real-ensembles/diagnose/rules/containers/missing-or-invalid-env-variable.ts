@@ -39,7 +39,7 @@ export const badVariableRule: Rule<"bad-variable"> = {
     {
       kinds: ["stand-alone"],
       because: "The image writes no server lines.",
-      when: (_effect, cause) => cause.problem === "bare-addresses",
+      when: (_effect, cause) => cause.problem === "bare-addresses" || cause.problem === "several-lines",
     },
     {
       kinds: ["bad-server-line"],

@@ -256,6 +256,14 @@ testRule("sidecar", {
 testRule("bad-variable", {
   valid: [
     { name: "Bitnami's image has a list of addresses", files: composeFile(bitnamiServices()) },
+    {
+      name: "Bitnami's list has only a final line break",
+      files: composeFile(bitnamiServices({ ZOO_SERVERS: `${addresses(" ")}\n` })),
+    },
+    {
+      name: "the official image reads a list of several lines",
+      files: composeFile(officialServices({ ZOO_SERVERS: serverLines().replaceAll(" ", "\n") })),
+    },
     { name: "Confluent's image has an id, a port and a list", files: composeFile(confluentServices()) },
     {
       name: "a custom entry point may read the list",
@@ -267,6 +275,17 @@ testRule("bad-variable", {
       name: "Bitnami's image is given a server list in the official image's format",
       files: composeFile(bitnamiServices({ ZOO_SERVERS: serverLines() })),
       finding: { severity: "error", problem: "list-format", addresses: addresses(",").split(",") },
+    },
+    {
+      name: "Bitnami's list has a line for each server",
+      files: composeFile(bitnamiServices({ ZOO_SERVERS: addresses("\n") })),
+      finding: { severity: "error", problem: "several-lines", addresses: addresses(",").split(",") },
+    },
+    {
+      name: "Confluent's list has an id before each address",
+      files: composeFile(confluentServices({ ZOOKEEPER_SERVERS: addresses(";").replace(/zk(\d)/g, "$1|$&") })),
+      finding: { severity: "error", problem: "list-format", addresses: addresses(",").split(",") },
+      explains: ["bad-server-line"],
     },
     {
       name: "the official image has bare addresses",
