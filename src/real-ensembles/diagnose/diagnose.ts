@@ -3,7 +3,7 @@ import { maskSecretsIn } from "../../core/text/mask-secrets.ts";
 import { buildFacts, type Collected } from "./facts/build-facts.ts";
 import { Collector } from "./input/collector.ts";
 import { leaveOutCopies } from "./input/diagnose-disks.ts";
-import { findMixedEnsembles, groupIntoEnsembles, readLogs } from "./input/ensembles.ts";
+import { findMixedEnsembles, groupIntoEnsembles, listEnsemblesOfPages, readLogs } from "./input/ensembles.ts";
 import { showsServers } from "./input/read-input.ts";
 import { classifyInput, type DiagnosisOptions, type Reading } from "./input/reading.ts";
 import { type ConfiguredEnsemble, nameEnsemble } from "./input/separate-ensembles.ts";
@@ -87,13 +87,19 @@ async function splitEnsemble(
 ): Promise<Diagnosis> {
   const groups = findMixedEnsembles(whole, reading);
   if (groups) return combineEnsembles(await Promise.all(groups.map((files) => diagnoseAgain(files, reading))));
-  if (withoutLogs.length === 0) return whole;
 
-  const results = withoutLogs.map((ensemble) => ({
+  const diagnoseConfigured = (ensemble: ConfiguredEnsemble, all: readonly ConfiguredEnsemble[]) => ({
     diagnosis: diagnoseEnsemble(new Collector(ensemble.store).finish(), new Period(), reading.ignored),
     files: ensemble.files,
-    name: nameEnsemble(ensemble, withoutLogs),
-  }));
+    name: nameEnsemble(ensemble, all),
+  });
+  const pages = listEnsemblesOfPages(reading);
+  const faultyPages = pages
+    .map((page) => diagnoseConfigured(page, [...withoutLogs, ...pages]))
+    .filter(({ diagnosis }) => diagnosis.verdict.kind === "problems");
+  const results = [...withoutLogs.map((ensemble) => diagnoseConfigured(ensemble, withoutLogs)), ...faultyPages];
+  if (results.length === 0) return whole;
+
   const files = logFiles.length > 0 ? logFiles : listOtherFiles(withoutLogs, reading);
   if (countParts(whole.looked) > 0) results.unshift({ diagnosis: whole, files, name: files.join(" ") });
   return combineEnsembles(results);

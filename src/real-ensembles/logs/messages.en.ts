@@ -31,6 +31,7 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "skipped",
   "skipped-named",
   "examples",
+  "samples",
   "partly-searched",
   "long-loop",
   "many-replicas",
@@ -90,6 +91,8 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "skipped-named": () => "this file was skipped, because it does not look like input for this command",
   examples: () =>
     "the logs and command output in this page were skipped, because they may be examples. To read them, name the page",
+  samples: () =>
+    "the configuration in this page was not compared with other files, because it may be an example. To compare it, name the page",
   "older-config": (count) =>
     Number(count) > 1
       ? `skipped ${count} configurations in this archive, because the configurations outside the archive are probably newer. To read the skipped files, name the archive directly on the command line`

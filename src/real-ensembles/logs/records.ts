@@ -236,6 +236,7 @@ export interface LogWarning {
     | "skipped"
     | "skipped-named"
     | "examples"
+    | "samples"
     | "guessed"
     | "no-time"
     | "repeated"

@@ -72,6 +72,14 @@ function createStore(inputFiles: InputFiles): InputStore {
   return store;
 }
 
+/** Nothing in a page is compared with another file. */
+export function listEnsemblesOfPages({ classified }: Reading): ConfiguredEnsemble[] {
+  return classified.pages.flatMap((page) => {
+    const store = createStore([page]);
+    return [...separateEnsembles(store), { hosts: [], files: [page.file], store }];
+  });
+}
+
 const serverFileKinds: readonly Input["kind"][] = ["config", "myid", "epoch", "data-file"];
 
 function separateAlternatives(inputFiles: InputFiles): { rest: InputFiles; alternatives: ConfiguredEnsemble[] } {

@@ -42,6 +42,7 @@ async function read(files: Files, { forbidden = [] as string[], mayLackFiles = f
   const classified: ClassifiedFiles = {
     sources: [],
     inputFiles: ["zoo.cfg", "paste.txt"].map((file) => ({ file, inputs: [{ kind: "config", text: zooCfg }] })),
+    pages: [],
     pods: new Set(),
     logsWithEmbeddedInputs: new Set(),
     faults: [],

@@ -205,6 +205,24 @@ describe("a Markdown page that the user did not name", () => {
     expect(err).not.toContain("skipped");
   });
 
+  const otherPorts = (text: string) => text.replaceAll("2888", "2889");
+
+  test.each<[string, Files, string]>([
+    ["a zoo.cfg", { "conf/zoo.cfg": cfg([1, 2, 3]) }, otherPorts(cfg([1, 2, 3]))],
+    ["a Compose file", { "compose.yaml": compose }, otherPorts(compose)],
+    ["a manifest", { "k8s/zk.yaml": manifest(3) }, manifest(5)],
+  ])("has its sample not compared with %s, and gets a note", async (_, setup, config) => {
+    const { code, out } = await diagnose(setup);
+    const result = await diagnose({ ...setup, "guide.md": page(config) });
+    expect(result).toMatchObject({ code, out });
+    expect(result.err).toContain("guide.md: note: the configuration in this page was not compared with other files");
+  });
+
+  test("has its sample compared once it is named", async () => {
+    const files = { "conf/zoo.cfg": cfg([1, 2, 3]), "guide.md": page(otherPorts(cfg([1, 2, 3]))) };
+    expect((await diagnose(files, "guide.md")).out).toContain("[members-differ]");
+  });
+
   test("gets the note for a list of StatefulSets", async () => {
     const listing = page("$ kubectl get statefulset\nNAME  READY  AGE\nzk  1/3  9m\n");
     const { err } = await diagnose({ "compose.yaml": compose, "guide.md": listing });
