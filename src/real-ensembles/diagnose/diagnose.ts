@@ -55,7 +55,8 @@ async function diagnoseEnsembles(reading: Reading): Promise<{ diagnosis: Diagnos
   for (const ensemble of await groupIntoEnsembles(reading)) {
     const { collected, withoutLogs, unusable } = await readLogs(ensemble, reading);
     const diagnosis = diagnoseEnsemble(collected, reading.period, reading.ignored);
-    results.push({ diagnosis, files: ensemble.logs.known.files, withoutLogs, unusable });
+    const files = ensemble.logs.known.files.filter((file) => !unusable.some((error) => error.file === file));
+    results.push({ diagnosis, files, withoutLogs, unusable });
   }
   reading.period.checkHasLine();
 

@@ -154,6 +154,15 @@ test.each([
   expect([code, out]).toEqual([4, expect.stringContaining(`./${name}`)]);
 });
 
+const twoEnsembles = { "east/zoo.cfg": cfg([1, 2, 3]), "west/zoo.cfg": cfg([1, 2, 3]).replaceAll("=zk", "=db") };
+
+test.each(["NOTICE.txt", "tools/hosts.cfg"])("no ensemble is named after %s", async (name) => {
+  const single = composeText({ zookeeper: { image: "zookeeper:3.9" } });
+  const files = { ...twoEnsembles, "local/compose.yaml": single, [name]: "The hosts of ZooKeeper\n" };
+  const { ensembles } = JSON.parse((await diagnose(files, "--json")).out);
+  expect(ensembles[0]).toMatchObject({ name: "./local/compose.yaml", files: ["./local/compose.yaml"] });
+});
+
 describe("a Markdown page that the user did not name", () => {
   const page = (sample: string) => `# Guide\n\nYou may see this:\n\n\`\`\`\n${sample}\`\`\`\n`;
   const failedStart = logOf(1, [0, "Invalid config, exiting abnormally", "Caused by: a.B: myid file is missing"]);
