@@ -1,3 +1,5 @@
+import type { LocatedError } from "../../core/errors/input-error.ts";
+import { parseDockerRunCommands } from "../../core/formats/containers/docker-commands.ts";
 import { toInputArgument } from "../../core/text/shell-quote.ts";
 import { isDataFile, isDiskFile, parentOf } from "../data-directories/find-directories.ts";
 import { type DiagnosisResult, diagnose } from "../diagnose/diagnose.ts";
@@ -41,7 +43,8 @@ export async function findDiagnosisInputs(
     if (warning.kind === "unlistable") unlistable.add(warning.file);
     listener.warn(warning);
   });
-  const { files: found, faults: emptyArgumentErrors } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const { files: found, faults } = findLogsCollectingErrors(paths, io, isCompanionFile);
+  const emptyArgumentErrors = faults.map((error) => suggestRunScripts(error, io));
   const named = new Set(paths.map((path) => toForwardSlashes(path, io)));
   // With the arguments `. notes.md`, the search finds ./notes.md first.
   const isUnnamed = (file: string) => !named.has(file) && !named.has(file.replace(/^\.\//, ""));
@@ -82,6 +85,17 @@ export function diagnoseInputs(
   const open: DiagnosisOptions["open"] = (file, warn) => listener.watch(openLog(file, io, warn));
   const disks = createFileAccess(io, listener);
   return diagnose(files, { ...options, ...filter, open, disks, listener }).finally(() => listener.end());
+}
+
+/** A search skips scripts, because most of them do something else. */
+function suggestRunScripts(error: LocatedError, io: FileSystem): LocatedError {
+  const { file: folder = "", fault } = error;
+  if (fault[0] !== "noLogFiles") return error;
+  const startsServer = (file: string) =>
+    /\.(?:ba)?sh$/.test(file) && parseDockerRunCommands(io.beginning(file)).length > 0;
+  const scripts = findSkippedFiles([toForwardSlashes(folder, io)], [], io).filter(startsServer);
+  if (scripts.length === 0) return error;
+  return { ...error, fault: ["onlyRunScripts", scripts.flatMap(toInputArgument), io.isWindows === true] };
 }
 
 /** Every `conf` folder has one, and nobody expects it to be read. */

@@ -230,6 +230,7 @@ const problems: Samples<ErrorCode> = {
   takesNoValue: ["takesNoValue", '"1"'],
   nobodyStarts: ["nobodyStarts", 3],
   nobodyToStart: ["nobodyToStart"],
+  onlyRunScripts: ["onlyRunScripts", ["zk1.sh", "zk2.sh"], false],
   noLogFiles: ["noLogFiles"],
   severalEnsembles: ["severalEnsembles", ["zk-elect trace prod", "zk-elect trace test"]],
   unlistableData: ["unlistableData"],

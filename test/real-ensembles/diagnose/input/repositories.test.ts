@@ -154,6 +154,18 @@ test.each([
   expect([code, out]).toEqual([4, expect.stringContaining(`./${name}`)]);
 });
 
+test("a folder of docker run scripts gets the command that reads them", async () => {
+  const script = (sid: number) =>
+    `#!/bin/sh\ndocker run -e ZOO_MY_ID=${sid} -e "ZOO_SERVERS=${serverLines()}" zookeeper\n`;
+  const files = { "zk1.sh": script(1), "zk2.sh": script(2), "zk3.sh": script(2), "clean.sh": "docker rm zk1\n" };
+  const { code, err } = await diagnose(files);
+  expect([code, err]).toEqual([
+    2,
+    expect.stringContaining("name them: zk-elect diagnose ./zk1.sh ./zk2.sh ./zk3.sh\n"),
+  ]);
+  expect((await diagnose(files, "./zk1.sh", "./zk2.sh", "./zk3.sh")).out).toContain("[duplicate-sid]");
+});
+
 const twoEnsembles = { "east/zoo.cfg": cfg([1, 2, 3]), "west/zoo.cfg": cfg([1, 2, 3]).replaceAll("=zk", "=db") };
 
 test.each(["NOTICE.txt", "tools/hosts.cfg"])("no ensemble is named after %s", async (name) => {
