@@ -8,7 +8,7 @@ import { describeFinding } from "./describe-finding.ts";
 import { findCautionedFix } from "./loss-caution.ts";
 import type { DiagnoseMessages } from "./messages.en.ts";
 import { describeLossCaution, sanitizeDeep } from "./render-findings.ts";
-import { buildDiagnosisBlocks, wordDoubt, wordUnchecked, wordUnknownList } from "./render-report.ts";
+import { buildDiagnosisBlocks, hasSharedDoubt, wordDoubt, wordUnchecked, wordUnknownList } from "./render-report.ts";
 import { describeStartOrder } from "./start-order.ts";
 import { diagnoseMessagesOf } from "./translations.ts";
 
@@ -62,8 +62,11 @@ const levels: Record<Finding["severity"], string> = { error: "error", warning: "
 
 /** GitHub Actions shows each finding next to the input line that it is about. */
 function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessages): string {
-  const { findings, verdict, ensembles } = diagnosis;
-  if (ensembles) return ensembles.map((one) => renderGithubAnnotations(one, messages)).join("");
+  const { findings, ensembles } = diagnosis;
+  if (ensembles) {
+    const shared = hasSharedDoubt(diagnosis) ? annotateDoubt(diagnosis, messages).map((line) => `${line}\n`) : [];
+    return [...shared, ...ensembles.map((one) => renderGithubAnnotations(one, messages))].join("");
+  }
   const names = sanitizeDeep(diagnosis.names);
   const current = findings.filter(({ past }) => !past);
   const cautioned = findCautionedFix(current, diagnosis);
@@ -81,15 +84,19 @@ function renderGithubAnnotations(diagnosis: Diagnosis, messages: DiagnoseMessage
   const order = describeStartOrder(diagnosis, messages);
   if (order)
     lines.push(`::warning title=start-order::${escapeData(`${order.heading}\n${wordAdvice(order.steps).trim()}`)}`);
-  if (verdict.kind === "undecided") {
-    const { heading, get } = wordDoubt(verdict.doubt, diagnosis, messages, messages.createNames(names));
-    lines.push(`::warning title=undecided::${escapeData(`${heading}\n${wordAdvice(get)}`)}`);
-  }
+  lines.push(...annotateDoubt(diagnosis, messages));
   const unknownList = wordUnknownList(diagnosis, messages);
   if (unknownList) lines.unshift(`::notice title=unchecked::${escapeData(unknownList)}`);
   const unchecked = wordUnchecked(diagnosis, messages);
   if (unchecked) lines.push(`::notice title=unchecked::${escapeData(unchecked)}`);
   return lines.map((line) => `${line}\n`).join("");
+}
+
+function annotateDoubt(diagnosis: Diagnosis, messages: DiagnoseMessages): string[] {
+  const { verdict, names } = diagnosis;
+  if (verdict.kind !== "undecided") return [];
+  const { heading, get } = wordDoubt(verdict.doubt, diagnosis, messages, messages.createNames(sanitizeDeep(names)));
+  return [`::warning title=undecided::${escapeData(`${heading}\n${wordAdvice(get)}`)}`];
 }
 
 function escapeData(text: string): string {

@@ -175,6 +175,15 @@ test.each(["NOTICE.txt", "tools/hosts.cfg"])("no ensemble is named after %s", as
   expect(ensembles[0]).toMatchObject({ name: "./local/compose.yaml", files: ["./local/compose.yaml"] });
 });
 
+test.each([
+  "text",
+  "markdown",
+  "github",
+])("exit code 4 has its reason once beside several ensembles: %s", async (format) => {
+  const { code, out } = await diagnose({ ...twoEnsembles, "old/zoo.cfg": "<html>Not found</html>\n" }, "-f", format);
+  expect([code, out.match(/old\/zoo\.cfg\s+has\s+text/g)?.length]).toEqual([4, 1]);
+});
+
 describe("a Markdown page that the user did not name", () => {
   const page = (sample: string) => `# Guide\n\nYou may see this:\n\n\`\`\`\n${sample}\`\`\`\n`;
   const failedStart = logOf(1, [0, "Invalid config, exiting abnormally", "Caused by: a.B: myid file is missing"]);
