@@ -6,12 +6,15 @@ import { listNamedSids } from "./find-by-position.ts";
 import { allServers, type ServerReference } from "./sentence/parse-server-reference.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 import type { Sentence } from "./sentences.ts";
+import { maxFacts } from "./to-flags.ts";
 
 type Start = Extract<Fact, { readonly says: "start" }>;
 type ServerEvent = Extract<Fact, { readonly says: "event" }>;
 
 export function settleBorrowedServers(sentences: readonly Sentence[]): readonly Sentence[] {
   const facts = sentences.flatMap(({ parsed }) => parsed.facts);
+  // Such a text is refused, and would take long.
+  if (facts.length > maxFacts) return sentences;
   return sentences.map((sentence) => {
     const settled = sentence.parsed.facts.map((fact) => settle(fact, facts));
     return { ...sentence, parsed: { ...sentence.parsed, facts: settled } };

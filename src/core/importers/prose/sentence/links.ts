@@ -31,6 +31,7 @@ function listLastWordsBeforeSubject({ words, subject, subjectOffset }: ParserSta
   const before = subject ? words.filter(({ at, text }) => at < subjectOffset && text !== "the") : [];
   return [before.at(-2), before.at(-1)];
 }
+
 /**
  * Chinese names both ends before the verb: `1号与3号无法通信`. But `1号和2号失联` cuts off two servers. Returns false
  * if the clause is not about a link.

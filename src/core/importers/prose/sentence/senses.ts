@@ -2,10 +2,10 @@ import type { Token } from "./tokenize.ts";
 
 /** What tells words of one kind apart: "it" and "them" are both pronouns, but only one is plural. */
 const senses = {
+  after: /^(?:after|once|[之以]?[后後])$/,
   again: /^again$/,
   againBeforeVerb: /^[又再]$/,
   also: /^(?:again|too|also|as well|也)$/,
-  after: /^(?:after|once|[之以]?[后後])$/,
   article: /^an?$/,
   /** As in "the network on S1". */
   attaches: /^(?:of|on|with)$/,
@@ -30,16 +30,16 @@ const senses = {
   quorum: /^(?:majority|quorum)$/,
   /** As in "cannot reach", unlike in "is cut off". */
   reach: /reach|see|hear|talk|communicate|通信/,
-  /** 都 may mean only the servers that were just named, unlike 全部. */
-  thoseNamed: /^[都均]$/,
-  supposes: /^(?:suppose|assume|consider|imagine|say|given)$/,
-  them: /^(?:them|它们)$/,
+  sequel: /then|后|再|接着/,
   severalAfterVerb: /^together$/,
   severalBeforeVerb: /^(?:both|同时|一起)$/,
   /** Picks servers without naming them: "half of the followers", "the largest". */
   share: /^(?:half|majority|quorum|(?:larg|bigg|high|new)est|半数|过半|多数)/,
   singularVerb: /s(?: up)?$/,
-  sequel: /then|后|再|接着/,
+  supposes: /^(?:suppose|assume|consider|imagine|say|given)$/,
+  them: /^(?:them|它们)$/,
+  /** 都 may mean only the servers that were just named, unlike 全部. */
+  thoseNamed: /^[都均]$/,
   with: /^[与跟]$/,
 } as const;
 
