@@ -30,6 +30,7 @@ test.each([
   ["1号和2号同时断开连接。", "--partition 1,2/3"],
   ["1号和2号与其他服务器断开连接。", "--partition 1,2/3"],
   ["S3 is cut off from S1 and S2.", "--partition 3/1,2"],
+  ["S1 is cut off and S2 crashes.", "--partition 1/2,3 --fail 2"],
   ["The link to S3 is cut off.", "--partition 3/1,2"],
   ["The rack with S1 and S2 fails.", "--fail 1,2"],
   ["因网络原因3号宕机。", "--fail 3"],

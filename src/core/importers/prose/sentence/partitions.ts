@@ -23,6 +23,8 @@ export function readDisconnection(state: ParserState): void {
 }
 
 function takeOtherSide(state: ParserState, subject: ServerReference): ServerReference | undefined {
+  // In "S1 is cut off and S2 crashes", S2 is no other side. But 与 introduces one in `断开与3号的连接`.
+  if (state.unread[0]?.text === "and") return undefined;
   state.skipInClause(["from", "fill", "and"]);
   const [word, following] = state.unread;
   // "It loses contact with the leader" may be a general rule, and in `1号断网leader宕机` the leader has its own verb.
