@@ -35,6 +35,8 @@ test.each([
     "--servers 3 --zxid 8,9,9 --leader 3 --fail 2",
   ],
   ["sid,zxid\n1,8\n2,9\n3,9\nS4 crashes twice.", "S4 crashes twice", "--servers 3 --zxid 8,9,9"],
+  ["Three servers. S3 starts. S2 crashes. S3 explodes.", "S3 explodes", "--servers 3 --start 3"],
+  ["Three servers. The leader crashes. S3 explodes.", "S3 explodes", "--servers 3 --fail leader"],
 ])("the error quotes the part that is not understood, and shows the flags for the text before it: %s", async (stdin, part, flags) => {
   const { code, out, err } = await run(["simulate", "-"], { stdin });
   expect({ code, out }).toEqual({ code: 2, out: "" });

@@ -32,11 +32,23 @@ export function findUnderstoodFlags(
   for (;;) {
     const facts = listFacts(understood);
     const { flags, unused = [] } = factsToFlags([], facts.some(givesSize) ? facts : [...size, ...facts], known) ?? {};
-    if (unused.length === 0) return flags;
-    const misfit = understood.findIndex(({ parsed }) => parsed.facts.some((fact) => unused.includes(fact)));
+    if (unused.length === 0 && (known || !flags || canRun(flags))) return flags;
+    const misfit =
+      unused.length === 0
+        ? understood.length - 1
+        : understood.findIndex(({ parsed }) => parsed.facts.some((fact) => unused.includes(fact)));
     if (misfit === -1) return undefined;
     understood = understood.slice(0, misfit);
   }
+}
+
+/** "S3 starts. S2 crashes." is understood, but S2 does not run. Only a simulation can check a step with a role. */
+function canRun(flags: ScenarioFlags): boolean {
+  const checked = unlessRefused(() => {
+    const planned = planSteps(applyFlags(undefined, flags), {});
+    return findRoleStep(planned) === undefined ? normalize(planned, {}) : planned;
+  });
+  return checked !== undefined;
 }
 
 const givesSize = ({ says }: Fact) => says === "count" || says === "members";
