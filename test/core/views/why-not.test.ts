@@ -47,20 +47,28 @@ test.each([
   ],
   [
     "--servers 3 --start 1,2 --why-not 3",
-    /^S3 is not running: it never started\. S2 was elected without it in step 2\./,
+    /^S3 is not running: it has been down from the start\. S2 was elected without it in step 2\./,
   ],
+  // S3 has data, so it has run before.
+  ["--zxid 4,6,9 --down 3 --why-not 3", /^S3 is not running: it has been down from the start\./],
+  ["--zxid 4,6,9 --down 3 --why-not 3 --lang zh-CN", /^S3 没有运行：它从一开始就不在线。/],
   [
     "--servers 3 --start 1,2,3 --fail 2 --why-not 1",
     /lower zxid \(0 < 1:0\)\. S3 got zxid 1:0 from a snapshot when it joined S2 in step 3\. That is the start of epoch 1, not a write\. S1 would/,
   ],
   [
     "--servers 3 --leader 3 --partition 3/1,2 --heal --why-not 3",
-    `S3 was cut off when S2 was elected in step 1: its side of the network had only 1 of 3 votes. ${stays}`,
+    `S3 was cut off when S2 was elected in step 1: its side of the network had only 1 of 3 votes. It now follows S2. ${stays}`,
   ],
   [
     "--servers 3 --leader 3 --pause 3 --why-not 3",
     "S3 was paused when S2 was elected, so the others got no vote from it.",
   ],
+  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /no vote from it\. It now follows S2\. A leader stays/],
+  ["--servers 3 --leader 3 --pause 3 --resume 3 --pause 3 --why-not 3", /no vote from it\.$/],
+  ["--servers 3 --leader 3 --fail 1,2 --fail 3 --why-not 3", /^S3 is down: it failed in step 2\. There is no leader/],
+  // Starting S1 would elect S1.
+  ["--zxid 9,5,1 --down 1,3 --why-not 2", /are needed\. If S3 started now, S2 would win\./],
   [
     "--servers 3 --leader 3 --why-not 1",
     "S1 had no election to win: S3 has led from the start, and a leader stays until it fails or loses its majority.",
@@ -75,6 +83,12 @@ test.each([
     /^S3 was the leader, but lost its majority in step 2\. .* S3 would have stayed the leader if S\d had not failed\.$/,
   ],
   ["--servers 4 --partition 1,2/3,4 --why-not 1", /only 2 of 4 votes\. If the network healed now, S4 would win\.$/],
+  ["--servers 4 --partition 1,2/3,4 --why-not 3", /^There is no leader\. S3 and S4 stay LOOKING/],
+  // S2 led until step 4, and would have won another election.
+  [
+    "--servers 3 --start 1,2,3 --partition 2/1,3 --heal --fail 2,3 --why-not 2",
+    /S2 would have won if it had not failed\.$/,
+  ],
   ["--servers 3 --leader 2 --fail 3 --fail 2 --partition 1/2,3 --why-not 1", /If S2 started now, there would still/],
   ["--zxid 9,9,5 --leader 2 --fail 2 --pause 1 --start 2 --partition 2/1,3 --why-not 1", /If S1 resumed now, S3 would/],
   ["--servers 5 --start 1 --why-not 1", /are needed\. If S2 started now, there would still be no leader\.$/],
@@ -93,6 +107,17 @@ test.each([
   const text = await ask(flags);
   if (typeof answer === "string") expect(text).toBe(answer);
   else expect(text).toMatch(answer);
+});
+
+test.each([
+  ["--servers 3 --start 1,2,3", "had run without a crash (as in the original run), S2 would still lead"],
+  ["--servers 3 --start 1,2,3 --fail 3", "had not failed,"],
+  ["--zxid 9,8,10 --fail 3", "had not failed,"],
+  ["--zxid 1,1,9 --start 1 --wipe 3 --start 3", "had not failed,"],
+  ["--servers 3 --start 1,2", "had been up all along,"],
+  ["--servers 3 --leader 2 --start 3", "had been up all along,"],
+])("after %s, --what-if 3.up says that S3 %s", async (flags, condition) => {
+  expect(await ask(`${flags} --what-if 3.up`)).toContain(`If S3 ${condition}`);
 });
 
 test("for real logs, the answer says when the server went down", async () => {

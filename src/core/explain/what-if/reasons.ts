@@ -32,7 +32,7 @@ export type Reason =
   | { readonly kind: "answer" }
   /** Enough voters are up, but there is no leader. */
   | { readonly kind: "stuck"; readonly stuck: Stuck }
-  | { readonly kind: "no-election"; readonly leader: number }
+  | { readonly kind: "no-election" | "follows"; readonly leader: number }
   /** A lesson: a server that joins later does not replace the leader. */
   | { readonly kind: "leader-stays" }
   // Earlier.
@@ -94,18 +94,23 @@ function explainElection(
   timeline: Timeline,
 ): Reason[] {
   const { sid, criterion } = loss;
-  const stays: Reason[] = timeline.stateAt(sid, timeline.end) === "FOLLOWING" ? [{ kind: "leader-stays" }] : [];
+  const { view, end } = timeline;
+  const isPaused = view.servers.of(sid, end)?.presence === "paused";
+  const isFollowing = !isPaused && timeline.followersAt(election.leader, end).includes(sid);
+  const stays: Reason[] = isFollowing ? [{ kind: "leader-stays" }] : [];
   const absence = findAbsence(sid, decision.index, timeline);
   if (absence) {
     const late: Reason = { kind: "too-late", absence, election };
     return isOutvoted(loss) ? [late, { kind: "worse-vote" }] : [late, ...stays];
   }
-  if (loss.how === "pause") return [{ kind: "was-paused", election }, ...stays];
-  if (loss.detail === "side") return [{ kind: "was-cut-off", election }, ...stays];
+  // The lesson is about the new leader. On its own, it would seem to be about a server that led before.
+  const rejoined: Reason[] = isFollowing ? [{ kind: "follows", leader: election.leader }, ...stays] : [];
+  if (loss.how === "pause") return [{ kind: "was-paused", election }, ...rejoined];
+  if (loss.detail === "side") return [{ kind: "was-cut-off", election }, ...rejoined];
   if (!isOutvoted(loss)) return [{ kind: "loss" }];
 
   const isFromNoWrite = criterion === "peerEpoch" || (criterion === "zxid" && isEpochStart(decision.event.vote.zxid));
-  const value = isFromNoWrite ? findOrigin(criterion, decision, timeline.view) : undefined;
+  const value = isFromNoWrite ? findOrigin(criterion, decision, view) : undefined;
   const outvoted: Reason = { kind: "outvoted", election };
   return value ? [outvoted, { kind: "origin", value }] : [outvoted];
 }

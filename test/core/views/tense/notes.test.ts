@@ -73,6 +73,10 @@ test.each([
     "--servers 5 --zxid 9,8,8,8,8 --then --fail leader --fail leader --fail leader",
     ["higher zxid (9 > 8)", "In steps 2 to 4,"],
   ],
+  [
+    "--servers 5 --zxid 9,9,8,8,8 --then --fail leader --fail leader --fail leader",
+    ["higher server id (2 > 1)", "higher zxid (9 > 8)", "In steps 2 to 4,"],
+  ],
 ])("the reasons for the changed votes of %s are %j", async (flags, reasons) => {
   const marked = notesOf(await print(flags)).filter((line) => line.includes("* "));
   expect(marked).toEqual(reasons.map((reason) => expect.stringContaining(reason)));
@@ -81,4 +85,9 @@ test.each([
 test("the same delay is explained once", async () => {
   const text = await print("--servers 5 --leader 5 --partition 1 --heal --partition 2");
   expect([text.match(/^ +10 s later/gm)?.length, text.match(/Why 10 s later/g)?.length]).toEqual([2, 1]);
+});
+
+test("a longer delay with the same cause gets its own note", async () => {
+  const text = await print("--servers 3 --leader 3 --fail 1,2 --start 1,2 --pause 1,2");
+  expect(text.match(/Why \d+ s later/g)).toEqual(["Why 2 s later", "Why 12 s later"]);
 });

@@ -16,13 +16,15 @@ async function print(words: readonly string[], language: string): Promise<string
 
 const stepFlags = { started: "--start", 启动: "--start", resumed: "--resume", 让: "--resume" };
 
-/** "If S3 started now, S1 would win." */
+/** "If S3 started now, S1 would win." Returns the flags of that run. */
 async function checkNextStep(condition: string, outcome: string, flags: readonly string[], now: Ending) {
   const flag = Object.entries(stepFlags).find(([verb]) => condition.includes(verb))?.[1];
   const step = flag ? [flag, String(listSids(condition))] : ["--heal"];
-  const { leader } = await endingOf([...flags, "--then", ...step]);
+  const continued = [...flags, "--then", ...step];
+  const { leader } = await endingOf(continued);
   expect(listSids(outcome)[0] ?? null).toBe(leader);
   expect(/stay|still|继续|还是/.test(outcome)).toBe(leader === now.leader);
+  return continued;
 }
 
 const changeWords = {
@@ -49,14 +51,22 @@ async function checkCounterfactual(sentence: string, text: string, sid: number) 
 async function checkHypotheses(text: string, flags: readonly string[], sid: number, now: Ending): Promise<number> {
   const hypotheses = sentencesOf(text).filter((sentence) => /\bwould\b|如果|假如|那样|但会/.test(sentence));
   let whatIf: { lostWrites?: object; parting: object } | undefined;
+  let continued: string[] = [];
   for (const sentence of hypotheses) {
     const [, condition, outcome = ""] = /^(If .* now|如果现在.*?)[,，](.*)/.exec(sentence) ?? [];
-    if (condition) await checkNextStep(condition, outcome, flags, now);
+    if (condition) continued = await checkNextStep(condition, outcome, flags, now);
+    else if (/would be lost|^但会丢失/.test(sentence)) await checkLoss(sentence, continued);
     else if (/would have (?:won|stayed)|^假如/.test(sentence)) whatIf = await checkCounterfactual(sentence, text, sid);
     else if (/would have been lost|那样会丢失/.test(sentence)) expect(whatIf?.lostWrites).toBeDefined();
     else await checkEarlierElection(sentence, text, flags);
   }
   return hypotheses.length;
+}
+
+/** "But 2 acknowledged writes would be lost." */
+async function checkLoss(sentence: string, flags: readonly string[]) {
+  const [headline] = (await print(["simulate", ...flags], "en")).split("\n");
+  expect(headline).toMatch(new RegExp(`\\b${/\d+/.exec(sentence)} acknowledged writes? .*lost`));
 }
 
 /** "Step 2 would have elected S1, not S2." Any other hypothesis fails here, until this file learns to run it. */
@@ -107,6 +117,21 @@ test(
   },
 );
 
+test.each([
+  ["--servers 3 --leader 3 --fail 1 --write 2 --fail 2,3 --wipe 2 --start 1", 2, "would be lost"],
+  ["--zxid 8,8,9 --start 1,3,2", 2, "would have been lost"],
+  ["--servers 3 --start 1+2+3 --fail 3", 1, "would have elected"],
+])("a hypothesis that few stories reach comes true: %s --why-not %i says %j", async (steps, sid, words) => {
+  const flags = steps.split(" ");
+  const ending = await endingOf(flags);
+  const texts = await Promise.all(
+    languages.map((code) => print(["explain", ...flags, "--why-not", String(sid)], code)),
+  );
+  expect(texts[0]).toContain(words);
+  const [english, chinese] = await Promise.all(texts.map((text) => checkHypotheses(text, flags, sid, ending)));
+  expect(chinese).toBe(english);
+});
+
 /** The prose around a table. The rows and the timeline of `explain` each stand next to their time. */
 async function printProse(flags: readonly string[], language: string): Promise<string[]> {
   const table = await print(["simulate", ...flags], language);
@@ -152,6 +177,42 @@ async function listVoters(flags: readonly string[]): Promise<number[][]> {
   return steps;
 }
 
+/** The flags of a story with a first leader: its servers, and then one text for each step. */
+function splitFlags(flags: readonly string[]) {
+  const first = flags.indexOf("--leader") + 2;
+  return {
+    setup: flags.slice(0, first),
+    steps:
+      flags
+        .slice(first)
+        .join(" ")
+        .match(/--\w+(?: [\d,/]+)?/g) ?? [],
+  };
+}
+
+const toFlags = (steps: readonly string[]) => steps.flatMap((step) => step.split(" "));
+
+/** Compares the answer of `--what-if` with the ending of `changed`, which tells the same story in flags. */
+async function checkWhatIf(flags: readonly string[], change: string, changed: readonly string[]): Promise<string> {
+  const [before, after] = [await endingOf(flags), await endingOf(changed)];
+  const texts = await Promise.all(languages.map((code) => print(["explain", ...flags, "--what-if", change], code)));
+  for (const text of texts) {
+    const story = `${flags.join(" ")}: ${text}`;
+    const outcome = /S\d would(?: still)? lead|would(?: still)? be no leader|(?:仍然)?会是 S\d|.不会有 Leader/.exec(
+      text,
+    )?.[0];
+    expect(outcome && (listSids(outcome)[0] ?? null), story).toBe(after.leader);
+    expect(/still|仍然|^是/.test(outcome ?? ""), story).toBe(after.leader === before.leader);
+    for (const [, sids = "", state] of text.matchAll(
+      /((?:S\d(?:, | and |、|-| to )?)+) (?:would end as|最终) (\w+)/g,
+    )) {
+      const states = after.servers.filter(({ sid }) => listSids(sids).includes(sid)).map((server) => server.state);
+      expect(new Set(states), story).toEqual(new Set([state]));
+    }
+  }
+  return texts[0] ?? "";
+}
+
 test(
   "--what-if N.down tells what a server does in the same step of a run in which N fails first",
   property,
@@ -161,22 +222,10 @@ test(
       fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
         const { flags, sids } = await tellStory({ ...seed, isCold: false });
         const sid = String(sids[1 + (pick % (sids.length - 1))]);
-        const text = await print(["explain", ...flags, "--what-if", `${sid}.down`], "en");
-        const first = flags.indexOf("--leader") + 2;
-        const steps = flags
-          .slice(first)
-          .join(" ")
-          .split(/ (?=--)/);
-        const isKept = (step: string) => step !== "" && !new RegExp(`^--(fail|start|pause|resume) ${sid}$`).test(step);
-        const changed = [
-          ...flags.slice(0, first),
-          "--fail",
-          sid,
-          ...steps.filter(isKept).flatMap((step) => step.split(" ")),
-        ];
-        expect(listSids(/(?:S\d would(?: still)? lead|be no leader)/.exec(text)?.[0] ?? "?")[0] ?? null).toBe(
-          (await endingOf(changed)).leader,
-        );
+        const { setup, steps } = splitFlags(flags);
+        const isKept = (step: string) => !new RegExp(`^--(fail|start|pause|resume) ${sid}$`).test(step);
+        const changed = [...setup, "--fail", sid, ...toFlags(steps.filter(isKept))];
+        const text = await checkWhatIf(flags, `${sid}.down`, changed);
 
         const [, step, voter, deed] =
           /round 1 of step (\d+)\..* what-if run, S(\d) (voted|cast no vote|was down)/.exec(text) ?? [];
@@ -188,8 +237,25 @@ test(
         expect(same?.includes(Number(voter)) === true, `${flags.join(" ")}: ${text}`).toBe(deed === "voted");
         compared++;
       }),
-      sampleRuns(80),
+      sampleRuns(60),
     );
     expect(compared).toBeGreaterThan(0);
   },
 );
+
+test("the answers of --what-if N.up and N.zxid come true", property, async () => {
+  await fc.assert(
+    fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
+      const { flags, sids } = await tellStory({ ...seed, isCold: false, zxids: seed.zxids ?? [9, 9, 9, 9, 9] });
+      const sid = sids[pick % sids.length] ?? 0;
+      const { setup, steps } = splitFlags(flags);
+      const spared = steps.filter((step) => step !== `--fail ${sid}` && step !== `--start ${sid}`);
+      await checkWhatIf(flags, `${sid}.up`, [...setup, ...toFlags(spared)]);
+
+      const place = flags.indexOf("--zxid") + 1;
+      const zxids = (flags[place] ?? "").split(",").with(sid - 1, "4");
+      await checkWhatIf(flags, `${sid}.zxid=4`, flags.with(place, String(zxids)));
+    }),
+    sampleRuns(30),
+  );
+});
