@@ -667,7 +667,17 @@ const details: readonly Detail[] = [
       "no-data-dir",
     ] as const
   ).map((problem) => ({ kind: "refused-setting", problem, key: "syncLimit", value: "1", other: "2" }) as const),
-  ...(["list-format", "bare-addresses", "client-port-suffix", "empty-entry", "no-client-port", "no-id"] as const).map(
+  ...(
+    [
+      "list-format",
+      "bare-addresses",
+      "client-port-suffix",
+      "empty-entry",
+      "several-lines",
+      "no-client-port",
+      "no-id",
+    ] as const
+  ).map(
     (problem) =>
       ({
         kind: "bad-variable",
