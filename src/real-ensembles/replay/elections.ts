@@ -92,8 +92,7 @@ export async function traceElections(
   };
   let outdated: OutdatedLeader | undefined;
   const line = (each: TraceLine) => {
-    // A selected election ends before the logs do.
-    if (each.type !== "result" || typeof wanted === "function") return write(each);
+    if (each.type !== "result" || (wanted !== "all" && wanted?.hasEnd)) return write(each);
     outdated = findOutdatedLeader(each, logs.known.members, recorder, logs.readEndings());
     write(outdated ? doubtRoles(each, outdated) : each);
   };
@@ -154,11 +153,12 @@ export interface ElectionSelection {
 /** Null if no option selects elections. */
 export function createElectionFilter({ election, since, until, all }: ElectionSelection, zone: Zone): ElectionFilter {
   if (election === undefined && !since && !until) return all ? () => true : null;
-  return ({ number, start, end }) => {
+  const isSelected = ({ number, start, end }: ElectionSummary) => {
     if (election !== undefined && number !== election) return false;
     if (since && end && isBefore(end.ms, since, zone)) return false;
     return !until || isBefore(start.ms, until, zone);
   };
+  return Object.assign(isSelected, { hasEnd: election !== undefined || until !== undefined });
 }
 
 /** @param prefix the text before the option's name in the error: `--` on the command line */

@@ -4,7 +4,7 @@ import { sidsOf } from "../../core/lists.ts";
 import { isQuorum, supportOf } from "../../core/trace/cluster/quorum.ts";
 import type { ResultEvent, ServerResult } from "../../core/trace/format/events.ts";
 import type { Member } from "../logs/membership/members.ts";
-import { Coverage, type LogSpan } from "../logs/server-states/coverage.ts";
+import { Coverage, emptySpan, findServedMs, type LogSpan } from "../logs/server-states/coverage.ts";
 import type { StateRecorder } from "../logs/server-states/state-recorder.ts";
 import { shiftTimestamp } from "../logs/time/shift-timestamp.ts";
 import { emptyServer } from "./find-elections.ts";
@@ -24,13 +24,13 @@ export function findOutdatedLeader(
 ): OutdatedLeader | undefined {
   const leader = servers.find(({ state, inferred }) => state === "LEADING" && !inferred)?.sid;
   if (leader === undefined) return undefined;
-  const spans = endings.map((ending) => addRecordedState(ending, recorder));
-  // A pipe does not tell where its log ends.
-  if (![...recorder.servers.keys()].every((sid) => spans.some((span) => span.sid === sid))) return undefined;
+  const withoutEnding = [...recorder.servers.keys()].filter((sid) => !endings.some((ending) => ending.sid === sid));
+  const all = [...endings, ...withoutEnding.flatMap((sid) => spanUntilLastRecord(sid, recorder) ?? [])];
+  const spans = all.map((ending) => addRecordedState(ending, recorder));
   const side = [leader, ...sidsOf(servers.filter((one) => one.leader === leader))];
   const witnesses = spans.filter(({ sid, hasRole }) => sid === leader || (hasRole && side.some((one) => one === sid)));
   const seenMs = Math.max(
-    ...witnesses.map(({ to }) => to),
+    ...witnesses.map(findServedMs),
     recorder.lastHeard.get(leader)?.ms ?? Number.NEGATIVE_INFINITY,
   );
   const anchor = side.flatMap((sid) => recorder.changesOf(sid))[0]?.evidence;
@@ -48,6 +48,12 @@ export function findOutdatedLeader(
   const endsEarly = coverage.isBeforeHole(seenMs) && !coverage.isIdle(isQuorumWithout);
   const isOutdated = endsEarly || coverage.findOutdatedProofMs(seenMs) !== undefined;
   return isOutdated ? { leader, at: shiftTimestamp(anchor.at, seenMs - anchor.ms) } : undefined;
+}
+
+/** For a server whose last lines cannot be told from those of another one in its file. */
+function spanUntilLastRecord(sid: number, recorder: StateRecorder): LogSpan | undefined {
+  const ms = recorder.changesOf(sid).at(-1)?.last.ms;
+  return ms === undefined ? undefined : emptySpan(sid, ms, ms);
 }
 
 function addRecordedState(ending: LogSpan, recorder: StateRecorder): LogSpan {

@@ -16,7 +16,11 @@ import {
 } from "./log-trace.ts";
 
 /** Null selects the latest elections. */
-export type ElectionFilter = ((election: ElectionSummary) => boolean) | null;
+export type ElectionFilter = {
+  (election: ElectionSummary): boolean;
+  /** The selection stops before the logs do. */
+  readonly hasEnd?: boolean;
+} | null;
 
 /** The most elections shown by default. Each join of an existing leader counts too. */
 const maxSegments = 50;

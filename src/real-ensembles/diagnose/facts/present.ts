@@ -79,7 +79,7 @@ function findLastProof(
 function dropEarlyRoles(
   logged: Leadership,
   { spans, coverage, formatTime }: Present,
-  { states, members }: Facts,
+  { states, members, logs }: Facts,
   isLost: (sid: number) => boolean,
 ): Leadership {
   const { leader } = logged;
@@ -97,6 +97,8 @@ function dropEarlyRoles(
   };
   const findLogEndMs = (sid: number) => Math.max(...spans.flatMap((span) => (span.sid === sid ? span.to : [])));
   const isEarly = (sid: number) => {
+    // The log goes on after `--until`, or its last lines cannot be told from those of another server.
+    if (lastLogs(logs).some((log) => log.sid === sid && !log.ending)) return false;
     const seenMs = Math.max(findLogEndMs(sid), states.lastSeenMs(sid) ?? Number.NEGATIVE_INFINITY);
     return coverage.isBeforeHole(seenMs, findWatchedSinceMs(sid));
   };

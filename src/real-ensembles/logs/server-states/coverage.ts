@@ -4,7 +4,7 @@
  * `diagnose`, `trace` and `explain` all ask here.
  */
 
-import { maxOf } from "../../../core/lists.ts";
+import { groupBy, maxOf } from "../../../core/lists.ts";
 import { clientRejected } from "../patterns/replication-errors.ts";
 import type { LogEntry } from "../read/log-end-reader.ts";
 import { maxQuietMs } from "./final-states.ts";
@@ -36,6 +36,15 @@ export const sessionEstablished = /\bEstablished session 0x[1-9a-f]/;
 /** LearnerSessionTracker.commitSession and LeaderSessionTracker.commitSession, since 3.6. */
 export const sessionCommitted = /^Committing global session 0x/;
 
+/** The entries of one file, by who wrote them. With logback, only some of a server's lines have its id. */
+export function splitByAuthor(entries: readonly LogEntry[]): { sid: number | undefined; entries: LogEntry[] }[] {
+  return groupBy(entries, ({ label }) => label).flatMap((labelled) => {
+    const [sid, ...others] = new Set(labelled.flatMap(({ sid }) => sid ?? []));
+    if (others.length === 0) return { sid, entries: labelled };
+    return groupBy(labelled, ({ sid }) => String(sid)).map((own) => ({ sid: own[0].sid, entries: own }));
+  });
+}
+
 /** What the last entries of a log show by themselves. Undefined if none has a time. */
 export function readSpan(sid: number | undefined, all: readonly LogEntry[]): LogSpan | undefined {
   const entries = all.filter(({ at }) => at !== "");
@@ -47,14 +56,24 @@ export function readSpan(sid: number | undefined, all: readonly LogEntry[]): Log
   const lastSession = entries.findLastIndex(isSession);
   const afterSessions = entries.slice(lastSession + 1);
   return {
-    sid,
-    from: first.ms,
-    to: maxOf(entries.map(({ ms }) => ms)),
-    hasRole: false,
+    ...emptySpan(sid, first.ms, maxOf(entries.map(({ ms }) => ms))),
     hasInfoLines: entries.some(({ level }) => level === "INFO"),
     lastSessionMs: entries[lastSession]?.ms ?? never,
     lastRejectionMs: afterSessions.findLast(isRejection)?.ms ?? never,
     troubleMs: afterSessions.find((entry) => isRejection(entry) || isTimeout(entry))?.ms,
+  };
+}
+
+export function emptySpan(sid: number | undefined, from: number, to: number): LogSpan {
+  return {
+    sid,
+    from,
+    to,
+    hasRole: false,
+    hasInfoLines: false,
+    lastSessionMs: never,
+    lastRejectionMs: never,
+    troubleMs: undefined,
     isFresh: false,
   };
 }
@@ -116,7 +135,7 @@ export class Coverage {
 }
 
 /** The last time at which the log shows that its server served. */
-function findServedMs({ from, to, hasRole, hasInfoLines, lastSessionMs, troubleMs, isFresh }: LogSpan): number {
+export function findServedMs({ from, to, hasRole, hasInfoLines, lastSessionMs, troubleMs, isFresh }: LogSpan): number {
   if (hasRole) return to;
   // In read-only mode, a LOOKING server opens sessions too.
   if (troubleMs !== undefined) return lastSessionMs <= troubleMs ? lastSessionMs : never;

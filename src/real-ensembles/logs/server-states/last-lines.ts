@@ -1,7 +1,6 @@
-import { groupBy } from "../../../core/lists.ts";
 import type { LogEnd, LogEntry } from "../read/log-end-reader.ts";
 import type { LogSource } from "../read/read-log.ts";
-import { type LogSpan, readSpan } from "./coverage.ts";
+import { type LogSpan, readSpan, splitByAuthor } from "./coverage.ts";
 
 /** When each server last logged anything. Its records may end much earlier, because most lines give none. */
 export class LastLines {
@@ -13,25 +12,23 @@ export class LastLines {
   constructor(private readonly isServerLog: (text: string) => boolean) {}
 
   watch(source: LogSource): LogSource {
-    // A pipe may be live. Asking for its end would hold back its latest lines.
-    if (!source.canReread && !source.onEnd) return source;
     const onEnd = (end: LogEnd) => {
       this.#times.set(source.file, new Map(end.entries.map(({ sid, ms }) => [sid, ms])));
       this.#spans.set(source.file, this.#readSpans(end.entries));
       source.onEnd?.(end);
     };
-    return { ...source, onEnd };
+    // A caller that wants the end itself prints nothing before it.
+    return { ...source, onEnd, isFollowed: !source.canReread && !source.onEnd };
   }
 
   #readSpans(entries: readonly LogEntry[]): LogSpan[] {
-    return groupBy(entries, ({ sid }) => String(sid)).flatMap((own) => {
-      const [{ sid }] = own;
+    return splitByAuthor(entries).flatMap(({ sid, entries: own }) => {
       const isOfServer = sid !== undefined || own.some(({ source }) => this.isServerLog(source));
       return isOfServer ? (readSpan(sid, own) ?? []) : [];
     });
   }
 
-  /** By the server's own clock. -Infinity if none of its files has ended, as with a pipe. */
+  /** By the server's own clock. -Infinity if none of its files has ended. */
   timeOf(sid: number, files: readonly string[]): number {
     return Math.max(...files.flatMap((file) => this.#times.get(file)?.get(sid) ?? []));
   }

@@ -65,3 +65,19 @@ export const only = (logs: Logs, sids: readonly number[]) =>
 export function filesOf(logs: Logs): Record<string, string> {
   return Object.fromEntries([...logs].map(([sid, lines]) => [`zk${sid}.log`, lines.map(({ text }) => text).join("")]));
 }
+
+function prefixEach(logs: Logs, prefixOf: (sid: number) => string): Line[] {
+  return [...logs].flatMap(([sid, lines]) => lines.map(({ text, ms }) => ({ text: prefixOf(sid) + text, ms })));
+}
+
+const joinLines = (lines: readonly Line[]) => lines.map(({ text }) => text).join("");
+
+/** The output of commands that print the logs of all servers. */
+export const joinedBy = {
+  "docker compose logs": (logs: Logs) =>
+    joinLines(prefixEach(logs, (sid) => `zoo${sid}-1  | `).sort((a, b) => a.ms - b.ms)),
+  "kubectl logs --prefix": (logs: Logs) => joinLines(prefixEach(logs, (sid) => `[pod/zk-${sid - 1}/zookeeper] `)),
+  "tail zk*.log": (logs: Logs) =>
+    [...logs].map(([sid, lines]) => `==> zk${sid}.log <==\n${joinLines(lines)}`).join("\n"),
+  "cat zk*.log": (logs: Logs) => joinLines([...logs.values()].flat()),
+};

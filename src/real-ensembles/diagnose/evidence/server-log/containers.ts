@@ -1,13 +1,11 @@
 /** Several containers can share one log. A prefix then says which of them wrote a line. */
 
+import { groupBy } from "../../../../core/lists.ts";
+import { prefixOf } from "../../../logs/read/shared-ends.ts";
+
 /** From Environment.logEnv. */
 const releaseKey = "Server environment:zookeeper.version=";
 export const releaseLineBytes = 400;
-
-/** The container or pod before a line, such as "zoo1_1 |". Empty if there is none. */
-export function prefixOf(line: string): string {
-  return /^(?:\[pod\/[^\]]*\]|[\w.-]+ +\|)/.exec(line)?.[0] ?? "";
-}
 
 /** Yields each ZooKeeper release that a starting server has logged, with the prefix of that line. */
 export function* findReleases(bytes: Buffer): Generator<{ prefix: string; release: string }> {
@@ -21,11 +19,17 @@ export function* findReleases(bytes: Buffer): Generator<{ prefix: string; releas
 
 /** Such as 100 after `--tail=100`. Null if the containers' counts differ. */
 export function countLinesPerContainer(text: string): number | null {
-  const counts = new Map<string, number>();
-  for (const line of text.split("\n").filter(Boolean)) {
-    const prefix = prefixOf(line);
-    counts.set(prefix, (counts.get(prefix) ?? 0) + 1);
-  }
-  const [first, ...others] = new Set(counts.values());
+  const [first, ...others] = new Set(splitByContainer(text).map(({ length }) => length));
   return others.length === 0 ? (first ?? null) : null;
+}
+
+/** The last 10 lines of a log can be the rest of one stack trace, without a time or a message. */
+export function hasOnlyStackFrames(text: string): boolean {
+  const isFrame = (line: string) => /^\s+at [\w$./<>]+\(/.test(line.slice(prefixOf(line).length));
+  const files = text.split(/^==> .* <==$/m);
+  return files.flatMap(splitByContainer).some((lines) => lines.every(isFrame));
+}
+
+function splitByContainer(text: string): string[][] {
+  return groupBy(text.split("\n").filter(Boolean), prefixOf);
 }

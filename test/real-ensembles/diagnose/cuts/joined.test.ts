@@ -1,0 +1,68 @@
+/** `docker compose logs --tail=20 | zk-elect diagnose` must find what the same lines show in separate files. */
+
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
+import { busyRecordings, cutEach, filesOf, joinedBy, type Logs, logsAt, readMoments, tails } from "./busy.ts";
+
+function summarize({ out, code }: { out: string; code: number }) {
+  const [opening = ""] = out.split("\n\n");
+  const leader = /\bS(\d)\s+leads\b/.exec(opening)?.[1];
+  return { code, leader, isAllClear: out.includes("No problem found") };
+}
+
+async function askFiles(command: string, logs: Logs) {
+  const files = filesOf(logs);
+  return summarize(await run([command, ...Object.keys(files)], { files }));
+}
+
+const askPipe = async (command: string, stdin: string) => summarize(await run([command, "-"], { stdin }));
+
+describe.each(Object.entries(joinedBy))("the output of %s", (_command, join) => {
+  test("gives no all-clear if two servers are dead and only probes fill the third log", async () => {
+    const logs = tails(logsAt("only-probes", "two-dead-100s"), 20);
+    expect(await askPipe("diagnose", join(logs))).toEqual({ code: 4, leader: undefined, isAllClear: false });
+  });
+
+  slowTest("gives the answers of separate files at every moment", async () => {
+    for (const { name, logs } of busyRecordings.flatMap(readMoments))
+      for (const count of [20, 500])
+        for (const command of ["diagnose", "explain"]) {
+          const cut = tails(logs, count);
+          const what = `${command}, ${count} lines at ${name}`;
+          expect(await askPipe(command, join(cut)), what).toEqual(await askFiles(command, cut));
+        }
+  });
+});
+
+test.each([
+  "kubectl logs --prefix",
+  "tail zk*.log",
+  "cat zk*.log",
+] as const)("a long log that ends in the middle of the output of %s keeps the all-clear", async (command) => {
+  const logs = tails(logsAt("followers-killed", "healthy-100s"), 500);
+  expect(await askPipe("diagnose", joinedBy[command](logs))).toEqual({ code: 0, leader: "3", isAllClear: true });
+});
+
+describe("explain names no dead leader", () => {
+  const logs = tails(logsAt("two-killed", "t45"), 500);
+
+  test("from a pipe", async () => {
+    const answer = await askPipe("explain", joinedBy["docker compose logs"](logs));
+    expect(answer).toMatchObject({ code: 0, leader: undefined });
+  });
+
+  test("after trace --since, which leaves the end of the logs as it is", async () => {
+    const files = filesOf(logs);
+    const trace = await run(["trace", ...Object.keys(files), "--since", "2000-01-01 00:00", "--json"], { files });
+    expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: undefined });
+  });
+});
+
+test("a tail with nothing but stack frames gives no all-clear", async () => {
+  const isFrame = ({ text }: { text: string }) => text.startsWith("\tat ");
+  const logs = cutEach(logsAt("two-killed", "t45"), (lines, sid) =>
+    sid === 1 ? lines.filter(isFrame).slice(-10) : lines.slice(-10),
+  );
+  expect(await askFiles("diagnose", logs)).toMatchObject({ code: 4, isAllClear: false });
+});
