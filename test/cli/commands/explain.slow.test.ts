@@ -188,6 +188,7 @@ describe("a truncated trace", async () => {
     expect(await runAndGetErrors(["explain"], { stdin: `${lines.slice(1).join("\n")}\n` })).toHaveLength(1);
     expect(await runAndGetErrors(["explain"], { stdin: "" })).toEqual([
       "-: this input is empty; expected a scenario (JSON, YAML or zoo.cfg)",
+      expect.stringContaining("add </dev/null"),
     ]);
   });
 });
