@@ -100,7 +100,7 @@ export const messages: GlossaryMessages = {
 
     vote: {
       names: ["选票"],
-      found: ["投票", "票", "括号", "括号里的数字"],
+      found: ["投票", "投", "票", "括号", "括号里的数字"],
       not: "选票不是最终决定。服务器收到更优的选票就会改投。",
     },
     notification: {

@@ -192,7 +192,7 @@ export function renderTermRules(
 export function listRuleNames(messages: RulesMessages) {
   const { rules, questions, epochs } = buildRulesData(messages);
   return {
-    called: [...[...rules, ...epochs].map(({ id }) => [id, id] as const)],
+    called: [...rules, ...epochs].map(({ id }) => [id, id] as const),
     found: [
       ...rules.map(({ id, term }) => [id, [term]] as const),
       // A question's id is also a keyword, if it is a single word such as "majority".

@@ -14,11 +14,12 @@ type WordCategory = keyof FaqMessages;
 type Meaning = WordCategory | TermId;
 
 /** These words never prevent a match. */
-const neutralMeanings: readonly Meaning[] = ["filler", "how", "what", "needs", "and", "server", "ensemble"];
+const neutralMeanings: readonly Meaning[] = ["filler", "self", "how", "what", "needs", "and", "server", "ensemble"];
 
 /** Word categories that may appear in a request for a definition, such as "what is a zxid". */
 const definitionMeanings: readonly WordCategory[] = [
   "filler",
+  "self",
   "how",
   "what",
   "needs",

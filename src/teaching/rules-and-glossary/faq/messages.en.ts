@@ -58,6 +58,7 @@ export const messages = {
   grows:
     "expand, enlarge, extend, add a server, add a node, add servers, add nodes, add a new server, add a new node, new node join, new server join, scale out, scale up, grow, resize, reconfigure, reconfig, dynamic reconfiguration",
   only: "only, single, one",
+  self: "itself, themselves, own",
   during: "during, in the middle of, while electing, in the course of, mid election",
   differ:
     "difference, differ, different, versus, vs, compare, comparison, relation, relationship, distinguish, variant, version, similar, based on, derived",
@@ -90,10 +91,10 @@ export const messages = {
   filler: `ones, across, deployment, improve, toward, towards, worse, better, bad, good, breaks, break, broken, ensure, guarantee, deploy, spread, distribute, currently, now, actually, really, best, correct, right, zookeeper, zk, apache, distributed, system, distributed system, environment, production, a, an, the, of, in, on, at,
     to, by, with, from, for, as, into, during, while, within, inside, between, among, about, after, before, once, through, out,
     is, are, was, were, be, been, being, am, do, does, did, done, can, could, will, would, shall, may, might, has, have, had,
-    having, get, got, give, given, make, made, it, its, itself, this, that, these, those, there, here, they, them, their, themselves, each,
+    having, get, got, give, given, make, made, it, its, this, that, these, those, there, here, they, them, their, each,
     other, every, all, any, some, both, one another, i, me, my, you, your, we, us, our, please, tell, say, but, so, then, than,
     also, just, still, even, always, ever, only, too, very, new, old, current, previous, next, first, initial, strict, simple,
-    basic, exactly, s, t, re, ll, like, such, instead, instead of, else, where, own, itself, know, understand, certain, whole,
+    basic, exactly, s, t, re, ll, like, such, instead, instead of, else, where, know, understand, certain, whole,
     default, typical, typically, go, goes, going, went, use, used, number, problem, issue, syndrome, scenario, phenomenon, at a time, at the same time, at once, adopt, take, takes, took, taken, client, application, app, file, set, usually, possible, allow, exist, enough, sufficient, until, wins over, mine, order, matter, example, tutorial, explained, diagram, interview, question, answer, result, theorem, theory, source code, let, via, using, called, term, word`,
 };
 

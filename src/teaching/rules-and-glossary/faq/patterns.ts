@@ -30,8 +30,8 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { terms: ["majority"] },
-    patterns: ["howMany vote|tally"],
-    alsoAllowed: "majority works election elects leader data commit acts joins least not",
+    patterns: ["howMany vote|tally", "why not leader few when|server"],
+    alsoAllowed: "why when majority works election elects leader data commit acts joins least not",
   },
   {
     entry: { myth: "second-to-start" },
@@ -330,6 +330,7 @@ export const faqAnswers: readonly Answer[] = [
   },
   { entry: { terms: ["ports"] }, patterns: ["ports howMany|why|differ"], alsoAllowed: "purpose howMany" },
   { entry: { terms: ["pk"] }, patterns: ["changes vote", "pk when|why"], alsoAllowed: "when why handles" },
+  { entry: { terms: ["internal-vote"] }, patterns: ["self vote|elects"], alsoAllowed: "why when who leader" },
   { entry: { terms: ["tally"] }, patterns: ["who tally"] },
   { entry: { terms: ["outofelection"] }, patterns: ["late leadsNow", "late finds leader"], alsoAllowed: "joins" },
   { entry: { terms: ["participant"] }, patterns: ["who vote", "who vote election"], alsoAllowed: "joins election" },
