@@ -1,10 +1,18 @@
-/** The prompt of `simulate --play` answers a question with the text of `explain --brief`, `--why-not` or `rules`. */
+/** The prompt of `simulate --play` answers a question with a text of `explain` or `rules`. */
+
 import { keepInputError } from "../../core/errors/input-error.ts";
+import { buildConclusionWithView } from "../../core/explain/from-source.ts";
+import { electionTableMessagesOf } from "../../core/messages/translations.ts";
+import type { Block } from "../../core/render/document.ts";
+import { isLargeCluster } from "../../core/render/election-table/collapse-rows.ts";
 import type { Style } from "../../core/render/style.ts";
 import { blocksToText } from "../../core/render/terminal-text.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { maskSecrets } from "../../core/text/mask-secrets.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
+import { stripColours } from "../../core/text/strip-control-characters.ts";
+import { listWhatHappened } from "../../core/views/explain-short/render.ts";
+import { searchTexts } from "../../teaching/rules-and-glossary/faq/search-texts.ts";
 import { lookUpShortAnswer, type ShortAnswer } from "../../teaching/rules-and-glossary/faq/short-answer.ts";
 import { findEpochStartIn } from "../../teaching/rules-and-glossary/faq/zxid-page.ts";
 import { rulesMessagesOf } from "../../teaching/translations.ts";
@@ -36,25 +44,51 @@ interface QuestionContext extends InView {
   readonly io: Pick<Io, "program" | "isWindows">;
 }
 
+interface Candidate {
+  /** For the search. */
+  readonly text: string;
+  readonly lines: string;
+  /** Only an uncertain answer competes with others. */
+  readonly isCertain: boolean;
+}
+
 /** `line` is no step. If it is no question either, it may be a term. */
 export async function answerLine(line: string, context: QuestionContext): Promise<Answer> {
-  const { style, zxidNote } = context;
+  const { style } = context;
   const { language } = style.messages;
   const { play } = promptMessagesOf(language);
   if (!isQuestion(line)) {
     const term = lookUpShortAnswer(line, language);
-    return term?.isDefinition && !term.isNearest ? quoteRules(term, line, context) : play.notUnderstood;
+    return term?.isDefinition && !term.isNearest ? quoteRules(term, true, line, context) : play.notUnderstood;
   }
 
   const question = parseQuestion(line, context.input.serverNames);
-  if (question.isAboutLeader) return explainRun(question, context);
+  const guesses = await listGuesses(line, question, context);
+  if (typeof guesses === "string") return guesses;
+  if (guesses[0]?.isCertain) return guesses[0];
+
+  const events = question.asksForResult ? [] : await listEvents(context);
+  const best = searchTexts(line, guesses, events, language);
+  return best ? { lines: formatLine(rulesMessagesOf(language).nearest, style, "quiet") + best.lines } : play.noMatch;
+}
+
+/** The answers that the question's words select, the likeliest first. A string says why there can be none. */
+async function listGuesses(line: string, question: Question, context: QuestionContext): Promise<Candidate[] | string> {
+  const { language } = context.style.messages;
   // Only `rules` knows what a zxid such as 1:0 is, whichever server has it.
-  const namesServer = question.sids.length > 0 && findEpochStartIn(line) === undefined;
-  const found = namesServer ? undefined : lookUpShortAnswer(line, language);
-  if (found && !isBetterToldByRun(found, question)) return quoteRules(found, line, context);
-  if (question.asksWhatIf) return play.tryIt;
-  if (question.asksWhyZxid && zxidNote) return { lines: formatDoubt(style) + formatLine(zxidNote, style) };
-  return found || namesServer || question.asksWhy ? explainRun(question, context) : play.noMatch;
+  const isAboutRun = question.asksForResult || (question.sids.length > 0 && findEpochStartIn(line) === undefined);
+  const found = isAboutRun ? undefined : lookUpShortAnswer(line, language);
+  if (found && !isBetterToldByRun(found, question)) {
+    // A definition may not say yes or no.
+    const isCertain = !found.isNearest && !(found.isDefinition && question.asksYesOrNo);
+    return [quoteRules(found, isCertain, line, context)];
+  }
+  if (question.asksWhatIf) return promptMessagesOf(language).play.tryIt;
+  if (!found && !isAboutRun && !question.asksWhy) return [];
+
+  const told = await explainRun(question, context);
+  if (typeof told === "string") return told;
+  return found?.isDefinition ? [told, quoteRules(found, false, line, context)] : [told];
 }
 
 function isBetterToldByRun({ questionId, isDefinition, isNearest }: ShortAnswer, { asksWhy }: Question): boolean {
@@ -64,18 +98,41 @@ function isBetterToldByRun({ questionId, isDefinition, isNearest }: ShortAnswer,
   return asksWhy && (isVague || questionId === "winner");
 }
 
-function quoteRules({ blocks }: ShortAnswer, line: string, { input, style, io }: QuestionContext): Answer {
-  const { play } = promptMessagesOf(style.messages.language);
+function quoteRules(
+  { blocks }: ShortAnswer,
+  isCertain: boolean,
+  line: string,
+  { input, style, io }: QuestionContext,
+): Candidate {
+  const { language } = style.messages;
+  const { play } = promptMessagesOf(language);
   const command = formatShellCommand(["rules", maskSecrets(line)], io.isWindows, io.program);
-  const shown = [...blocks];
+  const shown: Block[] = [...blocks];
+  if (isCertain) shown.unshift({ kind: "line", text: rulesMessagesOf(language).bestMatch, tone: "quiet" });
   if (input.cluster.protocol !== undefined) shown.push({ kind: "line", text: play.otherProtocol });
   shown.push({ kind: "line", text: play.more(command), commands: [command], tone: "quiet" });
-  // One by one, so that no empty line takes the room of a row.
-  return { lines: shown.map((block) => blocksToText([block], style)).join("") };
+  return {
+    text: blocks.map((block) => `${"label" in block ? block.label : ""} ${block.text}`).join(" "),
+    // One by one, so that no empty line takes the room of a row.
+    lines: shown.map((block) => blocksToText([block], style)).join(""),
+    isCertain,
+  };
+}
+
+/** The items of `explain`'s "What happened", newest first. Each names its step, so that it is not read as the present. */
+async function listEvents({ input, stepsInView, zxidNote, style }: QuestionContext): Promise<Candidate[]> {
+  const cluster = cutAfterStep(input.cluster, stepsInView);
+  if (!cluster || areAllOff(cluster) || cluster.protocol !== undefined || isLargeCluster(cluster.servers.length))
+    return [];
+  const { inStep } = electionTableMessagesOf(style.messages.language);
+  const { view } = await buildConclusionWithView({ kind: "cluster", cluster }, { isBrief: false });
+  const events = listWhatHappened(view, style).map(({ step, text }) => ({ text, shown: inStep(step, text) }));
+  if (zxidNote) events.push({ text: zxidNote, shown: zxidNote });
+  return events.toReversed().map(({ text, shown }) => ({ text, lines: formatLine(shown, style), isCertain: false }));
 }
 
 /** Explains the run up to the end of the step in view: why one server lost, or else who leads and why. */
-async function explainRun({ sids, isAboutLeader }: Question, context: QuestionContext): Promise<Answer> {
+async function explainRun({ sids, isAboutLeader }: Question, context: QuestionContext): Promise<Candidate | string> {
   const { input, stepsInView, lastRow, style, io } = context;
   const { language } = style.messages;
   const { play } = promptMessagesOf(language);
@@ -87,9 +144,10 @@ async function explainRun({ sids, isAboutLeader }: Question, context: QuestionCo
   const leader = sids.length > 0 ? simulateTrace(protocol, cluster, () => {}, false).leader : null;
   const losers = sids.filter((sid) => sid !== leader);
   const whyNot = losers.length === 1 && protocol.questions.includes("why-not") ? losers[0] : undefined;
-  const isExact = isAboutLeader && (losers.length === 0 || whyNot !== undefined);
+  const isCertain = isAboutLeader && (losers.length === 0 || whyNot !== undefined);
   try {
-    return { lines: (isExact ? "" : formatDoubt(style)) + (await explainCluster(cluster, whyNot, style, io.program)) };
+    const lines = await explainCluster(cluster, whyNot, style, io.program);
+    return { text: stripColours(lines), lines, isCertain };
   } catch (error) {
     const [first] = keepInputError(error).faults;
     if (!first) throw error;
@@ -113,10 +171,6 @@ async function explainCluster(cluster: Cluster, whyNot: number | undefined, styl
   return formatLine(text.trimEnd(), style);
 }
 
-function formatLine(text: string, style: Style): string {
-  return blocksToText([{ kind: "line", text }], style);
-}
-
-function formatDoubt(style: Style): string {
-  return blocksToText([{ kind: "line", text: rulesMessagesOf(style.messages.language).nearest, tone: "quiet" }], style);
+function formatLine(text: string, style: Style, tone?: "quiet"): string {
+  return blocksToText([{ kind: "line", text, ...(tone && { tone }) }], style);
 }

@@ -18,14 +18,14 @@ const whyWord = anyOf(
 
 const questionWord = anyOf(
   "what whats who whos how when where which explain define",
-  "什[么麼] 甚[么麼] 啥 怎 如何 [谁誰] 哪 [几幾] 多[少久长長] 是否 能否 (?<verb>.)[不没沒]\\k<verb> 解[释釋] [区區][别別]",
+  "什[么麼] 甚[么麼] 啥 怎 如何 [谁誰] 哪 [几幾] 多[少久长長] 解[释釋] [区區][别別]",
 );
 
-const questionFrame =
-  /^(?:is|are|was|were|do|does|did|has|have|can|could|will|would|should)(?:n'?t)?\b|[?吗嗎呢么麼吧]$/i;
+const yesOrNoFrame =
+  /^(?:is|are|was|were|do|does|did|has|have|can|could|will|would|should)(?:n'?t)?\b|[吗嗎吧]\??$|是否|能否|(?<verb>.)[不没沒]\k<verb>/i;
 
 export function isQuestion(line: string): boolean {
-  return [whyWord, questionWord, questionFrame].some((pattern) => pattern.test(line));
+  return [whyWord, questionWord, yesOrNoFrame, /[?吗嗎呢么麼]$/].some((pattern) => pattern.test(line));
 }
 
 /** A question with no other words can only ask who leads, or why. "Why is there a leader?" asks something else. */
@@ -44,6 +44,12 @@ const plainWords = anyOf(
 
 const whoWord = anyOf("who which is.there we.have", "[谁誰哪] 有");
 
+/** "Who was the leader?" and "Who lost?" have only plain words too. */
+const otherThanLeaderWord = anyOf(
+  "was will can cannot not loses? lost follow(?:s|er|ing)?",
+  "[不能会會输輸落] 跟[随隨]",
+);
+
 const resultWord = anyOf("wins? won loses? lost leads? elected becomes? became", "[赢贏输輸胜勝选選当當]");
 
 const whatIfWord = anyOf(
@@ -51,8 +57,11 @@ const whatIfWord = anyOf(
   "如果 假如 假[设設] 要是 [会會](?:怎|如何|[发發]生) 的[话話]",
 );
 
-/** `--why-not` says what would happen if a server that is down started. */
-const startWord = anyOf("back returns? (?:re)?start(?:s|ed)? recovers?", "恢[复復] 重[启啟] [启啟][动動] 回[来來]");
+/** `--why-not` says what would happen if a server that is down started, or had not failed. */
+const upWord = anyOf(
+  "back returns? (?:re)?start(?:s|ed)? recovers? had.?n.?t",
+  "恢[复復] 重[启啟] [启啟][动動] 回[来來] [没沒]有?[挂掛宕]",
+);
 
 /** `S4`, `server 4`, `4号` and `服务器4`. */
 const namedServer =
@@ -67,8 +76,9 @@ export interface Question {
   /** "Who leads?" and "Why not S4?", in any words that can mean nothing else. */
   readonly isAboutLeader: boolean;
   readonly asksWhy: boolean;
-  /** It asks why a server has its zxid, not what that zxid did in an election. */
-  readonly asksWhyZxid: boolean;
+  readonly asksYesOrNo: boolean;
+  /** It asks who won, or why a server won or lost, perhaps among other things. */
+  readonly asksForResult: boolean;
   /** It is about a run that has not happened. */
   readonly asksWhatIf: boolean;
 }
@@ -82,11 +92,13 @@ export function parseQuestion(line: string, names: Description["names"]): Questi
   if (hasOnlyPlainWords) named.push(...(rest.match(bareSid) ?? []));
   const sids = [...new Set(named.map(Number))];
   const asksWhy = whyWord.test(text);
+  const isPlain = hasOnlyPlainWords && (asksWhy || whoWord.test(text) || sids.length > 0);
   return {
     sids,
-    isAboutLeader: hasOnlyPlainWords && (asksWhy || whoWord.test(text) || sids.length > 0),
+    isAboutLeader: isPlain && (asksWhy || sids.length > 0 || !otherThanLeaderWord.test(text)),
     asksWhy,
-    asksWhyZxid: asksWhy && /zxid/i.test(text) && !resultWord.test(text),
-    asksWhatIf: !asksWhy && whatIfWord.test(text) && !(sids.length === 1 && startWord.test(text)),
+    asksYesOrNo: yesOrNoFrame.test(text),
+    asksForResult: isPlain || (asksWhy && sids.length > 0 && resultWord.test(text)),
+    asksWhatIf: !asksWhy && whatIfWord.test(text) && !(sids.length === 1 && upWord.test(text)),
   };
 }

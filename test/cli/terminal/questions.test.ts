@@ -63,6 +63,9 @@ test.each([
   ["five-server-restart", "what is the zxid of S4?", "--why-not 4"],
   ["five-server-restart", "what just happened?", "--brief"],
   ["five-server-restart", "what happens if S3 comes back?", "--why-not 3"],
+  ["five-server-restart", "what if S3 had not failed?", "--why-not 3"],
+  ["five-server-restart", "who was the leader?", "--brief"],
+  ["five-server-restart", "谁输了", "--brief"],
   ["raft-leader-fails", "why not 4", "--brief"],
 ])("in %s, %s gets explain %s, and is told that this may not be its answer", async (name, line, flags) => {
   const [, , answered] = await typeLines(`simulate ${name} --play`, ["99", line]);
@@ -87,6 +90,10 @@ test.each([
   ["zxid相同怎么办", "On a tie, the highest id won"],
   ["how does a new server find the leader?", "a late server uses them"],
   ["需要几票才能当选", "Five voters need three votes"],
+  ["why do we need 3 votes when only 3 servers are alive?", "Five voters need three votes"],
+  ["can a server vote for itself?", "starts by voting for itself"],
+  ["why are there two rounds?", "one exchange of votes"],
+  ["只启动两台的时候为啥还没有leader", "Two servers work only while both are up"],
   ["现在还能写吗", "When is the service available?"],
   ["does the highest id always win?", '"The largest server id always wins."'],
 ])("%s gets the start of an entry of rules, and a command that prints it too", async (line, start) => {
@@ -104,6 +111,32 @@ test.each([
 ])("below a follower that is ahead of its leader, %s gets: %s", async (line, start) => {
   const [, , answered] = await typeLines("simulate five-server-cold-start --play", ["99", line]);
   expect(answered).toContain(`question):\n${start}`);
+});
+
+test.each([
+  ["five-server-restart", "where does the 207 ms come from?", 1, "S2 has synchronized with a quorum"],
+  ["five-server-restart", "why did S4 switch to S2?", 1, "S4 changes its vote to S2"],
+  ["five-server-restart", "S4的数据是怎么补上的", 1, "S4 lacked the write with zxid 8"],
+  ["five-server-cold-start", "how did S5 learn that S3 is the leader?", 5, "S5 learns"],
+])("in %s, %s gets an event of step %i from explain, with that step", async (name, line, step, start) => {
+  const [, , answered = ""] = await typeLines(`simulate ${name} --play`, ["99", line]);
+  const [, event = ""] = new RegExp(`question\\):\\nStep ${step}: (.*)\\n\\n`, "s").exec(answered) ?? [];
+  expect(event).toContain(start);
+  expect(await explain(`${name} --step ${step}`)).toContain(packed(event));
+});
+
+test("an answer quotes no event of a step that is not yet in view", async () => {
+  const [, , answered] = await typeLines("simulate five-server-cold-start --play", ["2", "how did S5 find S3?"]);
+  expect(answered).toContain("Nearest match");
+  expect(answered).not.toContain("Step 5");
+});
+
+test.each([
+  ["what is a vote?", "Best match"],
+  ["is a vote a ballot?", "Nearest match"],
+])("a definition surely answers only a request for one: %s gets a %s", async (line, match) => {
+  const [, answered] = await typeLines("simulate --play", [line]);
+  expect(answered).toMatch(new RegExp(`^${match}.*\\n  vote `, "m"));
 });
 
 test("a misconception is called one, and an answer of rules does not pass for one about Raft", async () => {

@@ -103,10 +103,13 @@ export function lookUpLesson(phrase: string, language: Language): number | undef
   return findLessonByName(phrase, words) ?? searchLessons(words)?.lesson;
 }
 
-function splitIntoWords(question: string, language: Language): Token[] {
-  const { called, found } = listAllNames(language);
-  const dictionary = dictionaries.get(language) ?? buildDictionary([...called, ...listQuestionWords()], found);
-  dictionaries.set(language, dictionary);
+export function splitIntoWords(question: string, language: Language): Token[] {
+  let dictionary = dictionaries.get(language);
+  if (!dictionary) {
+    const { called, found } = listAllNames(language);
+    dictionary = buildDictionary([...called, ...listQuestionWords()], found);
+    dictionaries.set(language, dictionary);
+  }
   return tokenize(question, dictionary);
 }
 

@@ -11,7 +11,7 @@ export interface LessonMatch {
 }
 
 /** Words with only these meanings make a question, but are not its topic. */
-const framingMeanings = "filler what how why when who and needs handles differ purpose acts".split(" ");
+export const framingMeanings = "filler what how why when who and needs handles differ purpose acts".split(" ");
 
 /** The share of the topic that a screen must contain. Rare words count for more. */
 const minCoverage = 0.75;

@@ -7,9 +7,11 @@ import type { Entry } from "../glossary-entries.ts";
 import type { FaqPage } from "./answer-page.ts";
 import { lookUpPage } from "./look-up.ts";
 
+type TextBlock = Extract<Block, { kind: "line" | "entry" }>;
+
 export interface ShortAnswer {
-  /** How good the match is, the term or question that has matched, and its first paragraph. */
-  readonly blocks: readonly Block[];
+  /** The term or question that has matched, and its first paragraph. */
+  readonly blocks: readonly TextBlock[];
   readonly isDefinition: boolean;
   readonly isNearest: boolean;
   /** Set if the paragraph answers one of the common questions. */
@@ -26,23 +28,20 @@ export function lookUpShortAnswer(phrase: string, language: Language): ShortAnsw
   const { terms, questions, misunderstandings, myths, nearest = false } = page.data;
   const messages = rulesMessagesOf(language);
   // The lines at the top only say how good the match is.
-  const start = page.blocks.findIndex(({ kind }) => kind !== "line");
-  const match: Block = { kind: "line", text: nearest ? messages.nearest : messages.bestMatch, tone: "quiet" };
-  const body = page.blocks.slice(start);
+  const body = page.blocks.slice(page.blocks.findIndex(({ kind }) => kind !== "line"));
   const first = body.findIndex(({ kind }) => kind === "line" || kind === "entry");
   const [title, paragraph] = [body[first - 1], body[first]];
   if (paragraph?.kind !== "line" && paragraph?.kind !== "entry") return undefined;
-  if (paragraph.text === terms[0]?.text)
-    return { blocks: [match, ...define(terms)], isDefinition: true, isNearest: nearest };
+  if (paragraph.text === terms[0]?.text) return { blocks: define(terms), isDefinition: true, isNearest: nearest };
 
   // Without the heading of its section, a misconception would read as a fact.
   const myth = [...misunderstandings, ...myths].find(({ truth }) => truth === paragraph.text);
   const ownTitle = title && "text" in title ? title.text : undefined;
   if (ownTitle === messages.inCourse) return undefined;
   const text = myth ? messages.misconception(myth.claim) : ownTitle;
-  const heading: Block[] = text === undefined ? [] : [{ kind: "line", text, tone: "strong" }];
+  const heading: TextBlock[] = text === undefined ? [] : [{ kind: "line", text, tone: "strong" }];
   const questionId = questions.find(({ answer }) => answer === paragraph.text)?.id;
-  return { blocks: [match, ...heading, paragraph], isDefinition: false, isNearest: nearest, questionId };
+  return { blocks: [...heading, paragraph], isDefinition: false, isNearest: nearest, questionId };
 }
 
 function findPage(phrase: string, language: Language): FaqPage | undefined {
@@ -55,10 +54,10 @@ function findPage(phrase: string, language: Language): FaqPage | undefined {
 }
 
 /** A single term keeps its caution, which answers a question such as "can an observer lead?". */
-function define(terms: readonly Entry[]): Block[] {
+function define(terms: readonly Entry[]): TextBlock[] {
   const definitions = terms
     .slice(0, maxDefinitions)
-    .map(({ term, text }): Block => ({ kind: "entry", label: term, text }));
+    .map(({ term, text }): TextBlock => ({ kind: "entry", label: term, text }));
   const caution = terms.length === 1 ? terms[0]?.not : undefined;
   return caution === undefined ? definitions : [...definitions, { kind: "line", text: caution }];
 }

@@ -82,6 +82,6 @@ export function listKeywords(text: string): string[] {
 }
 
 /** `elects`, `elected` and `electing` match each other. */
-function stem(word: string): string {
+export function stem(word: string): string {
   return word.replace(/(?<=^[a-z]{3,})(?:ing|ed|es|s|e)$/, "");
 }
