@@ -11,6 +11,7 @@ import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { maskSecrets } from "../../core/text/mask-secrets.ts";
 import { formatShellCommand } from "../../core/text/shell-quote.ts";
 import { stripColours } from "../../core/text/strip-control-characters.ts";
+import { hasOwnLists } from "../../core/trace/cluster/member-lists.ts";
 import { listWhatHappened } from "../../core/views/explain-short/render.ts";
 import { searchTexts } from "../../teaching/rules-and-glossary/faq/search-texts.ts";
 import { lookUpShortAnswer, type ShortAnswer } from "../../teaching/rules-and-glossary/faq/short-answer.ts";
@@ -122,8 +123,9 @@ function quoteRules(
 /** The items of `explain`'s "What happened", newest first. Each names its step, so that it is not read as the present. */
 async function listEvents({ input, stepsInView, zxidNote, style }: QuestionContext): Promise<Candidate[]> {
   const cluster = cutAfterStep(input.cluster, stepsInView);
-  if (!cluster || areAllOff(cluster) || cluster.protocol !== undefined || isLargeCluster(cluster.servers.length))
-    return [];
+  if (!cluster || areAllOff(cluster) || isLargeCluster(cluster.servers.length)) return [];
+  // `explain` tells these runs in other ways.
+  if (cluster.protocol !== undefined || hasOwnLists(cluster)) return [];
   const { inStep } = electionTableMessagesOf(style.messages.language);
   const { view } = await buildConclusionWithView({ kind: "cluster", cluster }, { isBrief: false });
   const events = listWhatHappened(view, style).map(({ step, text }) => ({ text, shown: inStep(step, text) }));
@@ -143,8 +145,10 @@ async function explainRun({ sids, isAboutLeader }: Question, context: QuestionCo
   const protocol = await loadProtocol(cluster.protocol);
   const leader = sids.length > 0 ? simulateTrace(protocol, cluster, () => {}, false).leader : null;
   const losers = sids.filter((sid) => sid !== leader);
-  const whyNot = losers.length === 1 && protocol.questions.includes("why-not") ? losers[0] : undefined;
-  const isCertain = isAboutLeader && (losers.length === 0 || whyNot !== undefined);
+  const knowsWhyNot = protocol.questions.includes("why-not") && !hasOwnLists(cluster);
+  const whyNot = losers.length === 1 && knowsWhyNot ? losers[0] : undefined;
+  // For servers with different member lists, `--brief` judges the whole resize, and may name no leader.
+  const isCertain = isAboutLeader && !hasOwnLists(cluster) && (losers.length === 0 || whyNot !== undefined);
   try {
     const lines = await explainCluster(cluster, whyNot, style, io.program);
     return { text: stripColours(lines), lines, isCertain };

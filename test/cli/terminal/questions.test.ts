@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { sample } from "../../support/tiers.ts";
 import { argumentsOf, run } from "../fake-io.ts";
-import { expectToFit, typeLines } from "./screens.ts";
+import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
 const packed = (text = "") => text.replace(/\s/g, "");
 /** Without the command at its end. */
@@ -66,6 +66,8 @@ test.each([
   ["five-server-restart", "what if S3 had not failed?", "--why-not 3"],
   ["five-server-restart", "who was the leader?", "--brief"],
   ["five-server-restart", "谁输了", "--brief"],
+  ["grow-badly", "why not 2", "--brief"],
+  ["grow-badly", "who leads?", "--brief"],
   ["raft-leader-fails", "why not 4", "--brief"],
 ])("in %s, %s gets explain %s, and is told that this may not be its answer", async (name, line, flags) => {
   const [, , answered] = await typeLines(`simulate ${name} --play`, ["99", line]);
@@ -144,6 +146,12 @@ test("a misconception is called one, and an answer of rules does not pass for on
   expect(answered).toMatch(/^Misconception: "The largest.*not ZooKeeper's own election/ms);
 });
 
+test("the command for the rest of an answer has no secret", async () => {
+  const [, answered] = await typeLines("simulate --play", ["what is a zxid with password=hunter2 ?"]);
+  expect(answered).toContain("password=***");
+  expect(answered).not.toContain("hunter2");
+});
+
 const split = "simulate --servers 4 --leader 2 --partition 2/1,3,4 --fail 1 --play";
 
 test.each(sample(["en", "zh-CN"], 1))("in %s, the longest answers leave the last step on the screen", async (lang) => {
@@ -153,6 +161,17 @@ test.each(sample(["en", "zh-CN"], 1))("in %s, the longest answers leave the last
     expect(screen).toMatch(/S2 \| S1 S3 S4\n.* 2\. S1 /s);
     expectToFit(screen);
   }
+});
+
+test("a long answer takes the lines that are kept for a reply, rather than a row of the last step", async () => {
+  const command = "simulate --servers 5 --leader 3 --partition 3/1,2,4,5 --pause 5 --play";
+  const lines = ["99", "can clients read without a quorum?"];
+  const [, , answered = ""] = await screensOf(command.split(" "), () => lines.shift() ?? "q", {
+    columns: 80,
+    rows: 22,
+  });
+  expect(answered).toContain(" 2. S5 pauses");
+  expect(answered.split("\n")).toHaveLength(22);
 });
 
 test.each([
@@ -197,9 +216,11 @@ test.each(["en", "zh-CN", "zh-TW"])("in %s, the prompt takes every step and ques
 });
 
 test.each(sample(builtinScenarios().map(({ name }) => name)))("%s answers why at any row", async (name) => {
-  const lines = ["0", "1", "3", "6", "10", "99"].flatMap((row) => [row, "why"]);
+  const lines = ["0", "1", "3", "6", "10", "99"]
+    .flatMap((row) => [row, "why"])
+    .concat("why not 1", "how did S1 change its vote?");
   for (const screen of await typeLines(`simulate ${name} --play`, lines)) {
-    expect(screen).not.toContain("not understood");
+    expect(screen).not.toMatch(/not understood|--why-not/);
     expectToFit(screen);
   }
 });
