@@ -26,6 +26,11 @@ test.each(["en", "zh-CN", "zh-TW"])("the right answers have their released lette
   expect(letters.join(" ")).toBe("cba ab aab baab acb ca ab bcab abb cab baacb babab bacc ab ba ba");
 });
 
+test("a question about a log shows the lines of that log", () => {
+  const figures = lessonsIn("en")[12]?.questions.map(({ figure }) => figure?.kind);
+  expect(figures).toEqual([undefined, undefined, "excerpt", "excerpt"]);
+});
+
 test("the file of the playground is titled by its topic, and that of a single run by the run", async () => {
   const titleOf = (page: string) => /<title>(.*?)<\/title>/.exec(page)?.[1];
   expect(titleOf(html)).toBe("ZooKeeper leader election");
