@@ -81,7 +81,7 @@ async function listGuesses(line: string, question: Question, context: QuestionCo
   const found = isAboutRun ? undefined : lookUpShortAnswer(line, language);
   if (found && !isBetterToldByRun(found, question)) {
     // A definition may not say yes or no.
-    const isCertain = !found.isNearest && !(found.isDefinition && question.asksYesOrNo);
+    const isCertain = !found.isNearest && !question.mayBeAboutRun && !(found.isDefinition && question.asksYesOrNo);
     return [quoteRules(found, isCertain, line, context)];
   }
   if (question.asksWhatIf) return promptMessagesOf(language).play.tryIt;
@@ -133,8 +133,9 @@ async function listEvents({ input, stepsInView, zxidNote, style }: QuestionConte
   return events.toReversed().map(({ text, shown }) => ({ text, lines: formatLine(shown, style), isCertain: false }));
 }
 
-/** Explains the run up to the end of the step in view: why one server lost, or else who leads and why. */
-async function explainRun({ sids, isAboutLeader }: Question, context: QuestionContext): Promise<Candidate | string> {
+/** Explains the run up to the end of the step in view: why the first named loser lost, or else who leads and why. */
+async function explainRun(question: Question, context: QuestionContext): Promise<Candidate | string> {
+  const { sids, isAboutLeader, assumes } = question;
   const { input, stepsInView, lastRow, style, io } = context;
   const { language } = style.messages;
   const { play } = promptMessagesOf(language);
@@ -143,12 +144,15 @@ async function explainRun({ sids, isAboutLeader }: Question, context: QuestionCo
   if (areAllOff(cluster)) return play.nothingToExplain;
 
   const protocol = await loadProtocol(cluster.protocol);
-  const leader = sids.length > 0 ? simulateTrace(protocol, cluster, () => {}, false).leader : null;
+  const leader = sids.length > 0 || assumes ? simulateTrace(protocol, cluster, () => {}, false).leader : null;
   const losers = sids.filter((sid) => sid !== leader);
   const knowsWhyNot = protocol.questions.includes("why-not") && !hasOwnLists(cluster);
-  const whyNot = losers.length === 1 && knowsWhyNot ? losers[0] : undefined;
+  const whyNot = knowsWhyNot ? losers[0] : undefined;
+  const hasWon = sids.length > 0 ? sids[0] === leader : leader !== null;
+  // If the question assumes another outcome, it may be about an earlier election.
+  const isAboutLatest = isAboutLeader && assumes !== (hasWon ? "loss" : "win");
   // For servers with different member lists, `--brief` judges the whole resize, and may name no leader.
-  const isCertain = isAboutLeader && !hasOwnLists(cluster) && (losers.length === 0 || whyNot !== undefined);
+  const isCertain = isAboutLatest && !hasOwnLists(cluster) && losers.every((sid) => sid === whyNot);
   try {
     const lines = await explainCluster(cluster, whyNot, style, io.program);
     return { text: stripColours(lines), lines, isCertain };

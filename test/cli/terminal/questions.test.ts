@@ -20,6 +20,9 @@ test.each([
   ["why 4", "--why-not 4"],
   ["Why didn't server 4 become the leader?", "--why-not 4"],
   ["why did S2 beat S4", "--why-not 4"],
+  ["why can't S4 win?", "--why-not 4"],
+  ["why does S4 follow S2?", "--why-not 4"],
+  ["有没有leader", "--brief --lang zh-CN"],
   ["现在的leader是哪一台？", "--brief --lang zh-CN"],
   ["为什么5号不是leader？", "--why-not 5 --lang zh-CN"],
   ["S5怎么了", "--why-not 5 --lang zh-CN"],
@@ -57,7 +60,7 @@ test("a question at the result keeps the prompt, and is not about a later expect
 
 test.each([
   ["five-server-restart", "why did S3 fail", "--why-not 3"],
-  ["five-server-restart", "why not 1,4", "--brief"],
+  ["five-server-restart", "why not 1,4", "--why-not 1"],
   ["five-server-restart", "why 10 s later?", "--brief"],
   ["five-server-restart", "why did the leader give up?", "--brief"],
   ["five-server-restart", "what is the zxid of S4?", "--why-not 4"],
@@ -66,6 +69,13 @@ test.each([
   ["five-server-restart", "what if S3 had not failed?", "--why-not 3"],
   ["five-server-restart", "who was the leader?", "--brief"],
   ["five-server-restart", "谁输了", "--brief"],
+  ["five-server-restart", "why was S3 elected?", "--why-not 3"],
+  ["five-server-restart", "为什么3号赢了", "--why-not 3"],
+  ["five-server-restart", "why did S2 lose?", "--brief"],
+  ["five-server-restart", "why is there no leader?", "--brief"],
+  ["five-server-restart", "S1选了谁", "--why-not 1"],
+  ["five-server-restart", "will S3 be the leader again?", "--why-not 3"],
+  ["five-server-restart", "which server has no leader?", "--brief"],
   ["grow-badly", "why not 2", "--brief"],
   ["grow-badly", "who leads?", "--brief"],
   ["raft-leader-fails", "why not 4", "--brief"],
@@ -81,6 +91,8 @@ test.each([
   ["split brain", "a failure in which two leaders"],
   ["Why do we need a majority?", "Why more than half?"],
   ["why is there a leader?", "Why is there a leader?"],
+  ["why do we have a leader?", "Why is there a leader?"],
+  ["为什么有leader", "Why is there a leader?"],
   ["why only one leader?", "Why is there a leader?"],
   ["why 5 servers", "With 5 servers, 3 must be up"],
   ["why was there an election?", "When is there an election?"],
@@ -139,6 +151,24 @@ test.each([
 ])("a definition surely answers only a request for one: %s gets a %s", async (line, match) => {
   const [, answered] = await typeLines("simulate --play", [line]);
   expect(answered).toMatch(new RegExp(`^${match}.*\\n  vote `, "m"));
+});
+
+test.each([
+  "what is the zxid now?",
+  "how many servers are up?",
+  "原来的leader是谁",
+])("%s may ask about the run, so an entry of rules is only its nearest match", async (line) => {
+  const [, , answered] = await typeLines("simulate --play", ["99", line]);
+  expect(answered).toMatch(/^Nearest match.*^More: /ms);
+});
+
+test("a question that assumes the run's outcome gets no doubt", async () => {
+  const [, , ...answers] = await typeLines("simulate --servers 3 --leader 3 --fail 2,3 --play", [
+    "99",
+    "why is there no leader?",
+    "为什么选不出leader",
+  ]);
+  for (const answered of answers.slice(0, 2)) expect(answered).toContain("\n\nThere is no leader: only 1 of 3");
 });
 
 test("a misconception is called one, and an answer of rules does not pass for one about Raft", async () => {
