@@ -120,7 +120,7 @@ function quoteRules(
   };
 }
 
-/** The items of `explain`'s "What happened", newest first. Each names its step, so that it is not read as the present. */
+/** The items of `explain`'s "What happened", newest step first. Each names its step, so it is not read as the present. */
 async function listEvents({ input, stepsInView, zxidNote, style }: QuestionContext): Promise<Candidate[]> {
   const cluster = cutAfterStep(input.cluster, stepsInView);
   if (!cluster || areAllOff(cluster) || isLargeCluster(cluster.servers.length)) return [];
@@ -128,9 +128,11 @@ async function listEvents({ input, stepsInView, zxidNote, style }: QuestionConte
   if (cluster.protocol !== undefined || hasOwnLists(cluster)) return [];
   const { inStep } = electionTableMessagesOf(style.messages.language);
   const { view } = await buildConclusionWithView({ kind: "cluster", cluster }, { isBrief: false });
-  const events = listWhatHappened(view, style).map(({ step, text }) => ({ text, shown: inStep(step, text) }));
-  if (zxidNote) events.push({ text: zxidNote, shown: zxidNote });
-  return events.toReversed().map(({ text, shown }) => ({ text, lines: formatLine(shown, style), isCertain: false }));
+  // Within a step, the shorter item comes first, because a long one has many words by chance.
+  const items = listWhatHappened(view, style).toSorted((a, b) => b.step - a.step || a.text.length - b.text.length);
+  const events = items.map(({ step, text }) => ({ text, shown: inStep(step, text) }));
+  if (zxidNote) events.unshift({ text: zxidNote, shown: zxidNote });
+  return events.map(({ text, shown }) => ({ text, lines: formatLine(shown, style), isCertain: false }));
 }
 
 /** Explains the run up to the end of the step in view: why the first named loser lost, or else who leads and why. */

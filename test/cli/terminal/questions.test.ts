@@ -106,6 +106,7 @@ test.each([
   ["需要几票才能当选", "Five voters need three votes"],
   ["why do we need 3 votes when only 3 servers are alive?", "Five voters need three votes"],
   ["can a server vote for itself?", "starts by voting for itself"],
+  ["为什么一开始都投给自己", "starts by voting for itself"],
   ["why are there two rounds?", "one exchange of votes"],
   ["只启动两台的时候为啥还没有leader", "Two servers work only while both are up"],
   ["现在还能写吗", "When is the service available?"],
@@ -130,6 +131,7 @@ test.each([
 test.each([
   ["five-server-restart", "where does the 207 ms come from?", 1, "S2 has synchronized with a quorum"],
   ["five-server-restart", "why did S4 switch to S2?", 1, "S4 changes its vote to S2"],
+  ["five-server-restart", "why does S1 vote for S2?", 1, "S1 changes its vote to S2"],
   ["five-server-restart", "S4的数据是怎么补上的", 1, "S4 lacked the write with zxid 8"],
   ["five-server-cold-start", "how did S5 learn that S3 is the leader?", 5, "S5 learns"],
 ])("in %s, %s gets an event of step %i from explain, with that step", async (name, line, step, start) => {
@@ -160,6 +162,11 @@ test.each([
 ])("%s may ask about the run, so an entry of rules is only its nearest match", async (line) => {
   const [, , answered] = await typeLines("simulate --play", ["99", line]);
   expect(answered).toMatch(/^Nearest match.*^More: /ms);
+});
+
+test("a question on why a server has one vote does not pass for one on the size of a quorum", async () => {
+  const [, answered] = await typeLines("simulate --play", ["为什么只投一票"]);
+  expect(answered).not.toContain("Best match");
 });
 
 test("a question that assumes the run's outcome gets no doubt", async () => {

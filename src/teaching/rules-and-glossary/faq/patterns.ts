@@ -30,8 +30,13 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { terms: ["majority"] },
-    patterns: ["howMany vote|tally", "why not leader few when|server"],
-    alsoAllowed: "why when majority works election elects leader data commit acts joins least not",
+    patterns: ["howMany vote|tally"],
+    alsoAllowed: "majority works election elects leader data commit acts joins least not",
+  },
+  {
+    entry: { terms: ["majority"] },
+    patterns: ["why needs howMany vote|tally", "why not leader few when|server"],
+    alsoAllowed: "when majority works election elects leader joins least",
   },
   {
     entry: { myth: "second-to-start" },
