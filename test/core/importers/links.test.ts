@@ -30,6 +30,7 @@ test.each([
   ["1号和2号同时断开连接。", "--partition 1,2/3"],
   ["1号和2号与其他服务器断开连接。", "--partition 1,2/3"],
   ["S3 is cut off from S1 and S2.", "--partition 3/1,2"],
+  ["S3 is cut off from S1 and S2 and the others elect a new leader.", "--partition 3/1,2"],
   ["S1 is cut off and S2 crashes.", "--partition 1/2,3 --fail 2"],
   ["The link to S3 is cut off.", "--partition 3/1,2"],
   ["The rack with S1 and S2 fails.", "--fail 1,2"],
@@ -50,6 +51,12 @@ test.each([
   "S3 loses contact with a follower.",
   "S3 crashes. S1 cannot reach the leader.",
   "1号和2号断开连接。",
+  // The servers after "and" would still reach both ends.
+  "S1 is cut off from S2 and leader S3.",
+  "S1 is cut off from the leader and the other followers.",
+  "S1 is cut off from the leader and everyone else.",
+  "S3 is cut off from S1, and the rest.",
+  "1号与3号及其他节点断开。",
   // The second step would repair the first link.
   "S1 cannot reach S3. S2 cannot reach S3.",
   "S1 cannot reach S3. S2 is cut off.",

@@ -1,11 +1,25 @@
 /** Reads one broken link. Both of its ends keep running, and still reach the other servers. */
+import { findClause } from "./clause.ts";
 import type { ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { means } from "./senses.ts";
-import { hasKind, type Token } from "./tokenize.ts";
+import { hasKind, type Token, type TokenKind } from "./tokenize.ts";
 
-export function addLink(state: ParserState, ends: readonly [ServerReference, ServerReference]): void {
+function addLink(state: ParserState, ends: readonly [ServerReference, ServerReference]): void {
   state.addPredicate({ says: "split", sides: [], link: ends });
+}
+
+const roleKinds: readonly TokenKind[] = ["leader", "follower", "others", "all"];
+const nonVerbKinds: readonly TokenKind[] = [...roleKinds, "kind", "name", "number", "sign", "word"];
+
+/** Refuses "from S3 and the leader": only S3 has been read, so the leader would still reach both ends. */
+export function readLinkTo(state: ParserState, subject: ServerReference, otherEnd: ServerReference): void {
+  const conjunctionIndex = state.unread[0]?.text === "," ? state.at + 1 : state.at;
+  const following = findClause(state.words, conjunctionIndex + 1).words.filter(({ kind }) => kind !== "fill");
+  const namesRole = state.words[conjunctionIndex]?.text === "and" && hasKind(following[0], roleKinds);
+  // In "…and the others vote", a new clause begins.
+  if (namesRole && following.every((word) => hasKind(word, nonVerbKinds))) state.refuse();
+  else addLink(state, [subject, otherEnd]);
 }
 
 /** In "the link between S1 and S3 fails" and "the link to the leader fails", no server fails. */
@@ -46,7 +60,9 @@ export function readLinkOfPair(state: ParserState): boolean {
   const isAboutEach = clause.beforeVerb.some((word) => hasKind(word, ["all", "together"]));
   if (!ends || !isPair || isAboutEach || means(verb, "oneSided")) return false;
 
-  if (means(conjunction, "with") || means(verb, "reach") || means(previousWord, "link")) addLink(state, ends);
+  // In `1号与3号及其他节点断开`, more than one link breaks.
+  if (clause.beforeVerb.some(({ kind }) => kind === "others")) state.refuse();
+  else if (means(conjunction, "with") || means(verb, "reach") || means(previousWord, "link")) addLink(state, ends);
   else if (means(verb, "mutual") || state.subject?.roleOrPronoun === "leader") state.refuse();
   else return false;
   return true;

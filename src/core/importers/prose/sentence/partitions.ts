@@ -1,5 +1,5 @@
 import { dropContradictedSubject, findBorrowing } from "./borrowed-subject.ts";
-import { addLink, isAboutLink, readLinkBetween, readLinkOfPair } from "./links.ts";
+import { isAboutLink, readLinkBetween, readLinkOfPair, readLinkTo } from "./links.ts";
 import { refersTo, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState } from "./parser-state.ts";
 import { means } from "./senses.ts";
@@ -18,7 +18,7 @@ export function readDisconnection(state: ParserState): void {
   if (otherSide?.any !== undefined) state.refuse();
   // "The link to S3 is cut off" cuts off S3.
   else if (subject.sids.length > 1 && isAboutLink(state)) readLinkBetween(state);
-  else if (otherSide && otherSide.roleOrPronoun !== "others") addLink(state, [subject, otherSide]);
+  else if (otherSide && otherSide.roleOrPronoun !== "others") readLinkTo(state, subject, otherSide);
   else if (otherSide || !readLinkOfPair(state)) addIsolation(state, subject);
 }
 
