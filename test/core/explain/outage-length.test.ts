@@ -9,6 +9,7 @@ test.each([
   ["--fail 3", "for 207 ms", 207, null],
   ["--pause 3", "for 10,207 ms", 10_207, null],
   ["--fail 2,3 --restart 3", "until S3 came back, and for 208 ms after that", 208, 2],
+  ["--fail 2,3 --restart 3 --fail 3 --restart 3", "until S3 came back, and for 208 ms after that", 2 * 208, 4],
   ["--fail 1", "no new leader was elected", 0, null],
   ["--fail 2,3", "There is no leader", null, null],
 ])("after %s, the JSON has the outage of the text and of compare", async (steps, text, ms, step) => {

@@ -46,6 +46,7 @@ test("the command keeps the protocol, the settings and the roles of the slowest 
   const { sentence, command } = await findReplay(flags);
   const seed = JSON.parse(await print(`compare ${flags} --json`)).rows[1].runs.worstSeeds.withoutServiceMs;
   expect(sentence).toContain(`In etcd, the run with seed ${seed} has the longest time without service.`);
+  expect(command).toContain("--set raft.preVote=true");
   const measured = await compareRow(
     `--servers 5 --fail leader --protocols etcd --set raft.preVote=true --seed ${seed}`,
   );
