@@ -92,6 +92,7 @@ test.each([
   ["三个节点，节点1的zxid是100，节点2和节点3的zxid都是99，同时启动", "--servers 3 --zxid 100,99,99"],
   ["三台服务器，1号的zxid是5，2号的zxid是6，3号的zxid是7，启动集群，谁当选？", "--servers 3 --zxid 5,6,7"],
   ["Five servers, S4 and S5 are observers, all start together.", "--servers 5 --observers 4,5"],
+  ["五台服务器，4号和5号是观察者，同时启动。", "--servers 5 --observers 4,5"],
   ["Four servers, S4 is an observer, start them one by one.", "--servers 4 --observers 4 --start 1,2,3,4"],
   ["三台服务器，3号是leader，全部宕机后重启。", "--servers 3 --leader 3 --fail 1,2,3 --restart 1,2,3"],
   ["三台服务器，3号是leader，其余都是follower，3号宕机。", "--servers 3 --leader 3 --fail 3"],

@@ -58,6 +58,8 @@ test("the flag that the note names replaces the table's values", async () => {
 test.each([
   "Server 1 has zxid 30.",
   "zxid分别是30、31、29。",
+  // The epoch is a part of the zxid.
+  "Server 1 has epoch 0.",
 ])("a value that repeats the table gets no note: %s", async (sentence) => {
   for (const table of tables) expect(await notesOn(table + sentence), table).toEqual([]);
 });

@@ -184,6 +184,11 @@ test.each([
   expect([code, out.match(/old\/zoo\.cfg\s+has\s+text/g)?.length]).toEqual([4, 1]);
 });
 
+test("the doubt of one ensemble is not repeated for all of them", async () => {
+  const { code, out } = await diagnose({ ...twoEnsembles, "zk1.log": logOf(1, [0, "LOOKING"]) }, "-f", "github");
+  expect([code, out.match(/title=undecided/g)?.length]).toEqual([4, 1]);
+});
+
 describe("a Markdown page that the user did not name", () => {
   const page = (sample: string) => `# Guide\n\nYou may see this:\n\n\`\`\`\n${sample}\`\`\`\n`;
   const failedStart = logOf(1, [0, "Invalid config, exiting abnormally", "Caused by: a.B: myid file is missing"]);
