@@ -175,6 +175,14 @@ test.each([
   expect(screens.slice(healed).join("")).not.toMatch(/is split|分区状态/);
 });
 
+test("in a low window, a screen with only notes has the sides too", async () => {
+  const command = "simulate --servers 5 --leader 2 --partition 2/1,3,4,5 --fail 5 --play";
+  const screens = await screensOf(command.split(" "), () => "", { columns: 80, rows: 14 });
+  const withoutTable = screens.filter((screen) => screen.includes("Add a step") && !screen.includes("zxid now"));
+  expect(withoutTable).not.toEqual([]);
+  for (const screen of withoutTable) expect(screen).toContain("The network is split: S2 | S1 S3 S4 S5");
+});
+
 test("a jump does not skip the explanation of a zxid that is still on the screen", async () => {
   const [, jumped, , , stepped] = await typeLines("simulate five-server-cold-start --play", ["99", "11", "", ""]);
   expect(jumped).toContain("Step 4: S4 joined S3 late");

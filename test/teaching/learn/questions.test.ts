@@ -31,6 +31,13 @@ test.each([
   }
 });
 
+test("a wrong answer about a log line is told which field it has misread", async () => {
+  const [, , vote] = await readQuestions("learn", "13");
+  const reasonFor = (answer: string) => vote?.choices.find(({ text }) => text === answer)?.why;
+  expect(reasonFor("(2, 1:4)")).toContain("n.leader is only a candidate");
+  expect(reasonFor("(1, 1:4)")).toContain("n.sid is only the sender");
+});
+
 describe.each(["en", "zh-CN"])("in %s, the right answer", (language) => {
   async function readTask(lesson: number, number: number) {
     const question = (await readQuestions("learn", String(lesson), "--lang", language))[number - 1];
