@@ -48,7 +48,7 @@ export function limitToPresent(logged: Leadership, facts: Facts, isLost: (sid: n
 
 function spanOf(log: ServerLog, { states }: Facts): LogSpan {
   const { sid, first, until, ending, state, looking, start, exit, leaderFoundMs } = log;
-  const isInRole = state !== undefined && state !== "LOOKING" && !exit;
+  const isInRole = state !== undefined && state !== "LOOKING" && !exit && !hasLostRoleUnseen(log);
   return {
     sid,
     from: Math.min(msOf(first), ending?.from ?? until),
@@ -60,6 +60,11 @@ function spanOf(log: ServerLog, { states }: Facts): LogSpan {
     troubleMs: isInRole ? undefined : (looking?.since.ms ?? ending?.troubleMs),
     isFresh: start !== undefined && msOf(start) > leaderFoundMs,
   };
+}
+
+/** `grep` can remove the change of state between a server's sessions and its later rejections. */
+function hasLostRoleUnseen({ isStateFromSession, ending }: ServerLog): boolean {
+  return isStateFromSession && Number.isFinite(ending?.lastRejectionMs);
 }
 
 function findLastProof(

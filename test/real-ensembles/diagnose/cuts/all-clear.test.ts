@@ -9,6 +9,7 @@ import {
   busyRecordings,
   cutEach,
   filesOf,
+  type Line,
   type Logs,
   logsAt,
   type Moment,
@@ -157,4 +158,32 @@ test("probes that cover less than a minute prove no service", async () => {
   const { opening, code } = await ask("diagnose", tails(logsAt("only-probes", "two-dead-100s"), 50));
   expect(opening).toContain("The last sign of service is from 02:11:02");
   expect(code).toBe(4);
+});
+
+test.each([
+  [5, "No problem found"],
+  [20, "The log of S1 ends at 02:09:57."],
+])("if one healthy log was copied %i s before the others, the report says: %s", async (seconds, sentence) => {
+  const logs = logsAt("followers-killed", "healthy-100s");
+  const copiedMs = (logs.get(3)?.at(-1)?.ms ?? 0) - seconds * 1000;
+  const apart = cutEach(logs, (lines, sid) => lines.filter(({ ms }) => sid !== 1 || ms < copiedMs));
+  expect((await ask("diagnose", tails(apart, 20))).opening).toContain(sentence);
+});
+
+test("a leader whose log ends long before the last service did not lead at that time", async () => {
+  const logs = only(logsAt("leaders-hung", "second-hung-25s"), [1, 3]);
+  const sinceMs = (logs.get(3)?.at(-1)?.ms ?? 0) + 70_000;
+  const isLateClientLine = ({ text, ms }: Line) => ms > sinceMs && /session|not running/.test(text);
+  const cut = cutEach(logs, (lines, sid) => (sid === 1 ? lines.filter(isLateClientLine) : lines.slice(-50)));
+  const { opening } = await ask("diagnose", cut);
+  expect(opening).toContain("The last sign of service is from 02:11:");
+  expect(opening).not.toContain("S3 led");
+});
+
+test("explain names no dead leader whose clock was ahead", async () => {
+  const logs = cutEach(logsAt("two-killed", "t45"), (lines, sid) => {
+    if (sid === 3) return lines.map(({ text, ms }) => ({ text: text.replace(/^(\S+) 02:/, "$1 10:"), ms }));
+    return sid === 1 ? lines.slice(-100) : lines;
+  });
+  expect((await ask("explain", logs)).opening).toMatch(/^These logs do not show which server leads at the end/);
 });
