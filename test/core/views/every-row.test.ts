@@ -84,6 +84,13 @@ test.each([
   expect(unwrap(await print(`--servers 3 --leader 1 ${steps}`))).toContain(note);
 });
 
+test("a second delay of the same length gets a note only if it has another cause", async () => {
+  const countNotes = async (steps: string) =>
+    (await print(`--servers 3 --leader 3 ${steps}`)).split("Why 10 s").length - 1;
+  expect(await countNotes("--pause 3 --resume 3 --pause leader")).toBe(1);
+  expect(await countNotes("--pause 1,2 --resume 1,2 --pause leader")).toBe(2);
+});
+
 test("a delay that is longer than syncLimit is explained by the leader's next check", async () => {
   expect(unwrap(await print("--servers 3 --zxid 2,1,1 --start 1+2+3 --pause 2,3"))).toContain(
     `Why 12 s later? ${lostMajority} A leader checks this every 2 s. A leader waits 10 s`,
