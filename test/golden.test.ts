@@ -24,8 +24,15 @@ const otherProtocolScenarios = scenarios.filter(({ isZooKeepers }) => !isZooKeep
 
 /** The scenarios that are also tested in Chinese. One or two per protocol cover most of its messages. */
 const chineseScenarios = [
-  ...["five-server-restart", "deposed-leader", "elasticsearch-two-masters", "kafka-controller-fails"],
-  ...["kafka-zombie-controller", "latch-suspended", "selector-in-turns", "raft-stale-leader", "znode-race-split-brain"],
+  "five-server-restart",
+  "deposed-leader",
+  "elasticsearch-two-masters",
+  "kafka-controller-fails",
+  "kafka-zombie-controller",
+  "latch-suspended",
+  "selector-in-turns",
+  "raft-stale-leader",
+  "znode-race-split-brain",
 ];
 const languagesOf = (name: string) => (chineseScenarios.includes(name) ? ["en", "zh-CN", "zh-TW"] : ["en"]);
 
@@ -128,9 +135,18 @@ const explanations: [string, string[]][] = [
 
 /** The scenarios that are tested with `--phases`: those about the phases after the vote, and one that is not. */
 const phaseScenarios = [
-  ...["deposed-leader", "deposed-leader-late", "far-behind", "five-server-restart", "late-joiner", "late-joiners-win"],
-  ...["leader-dies-in-discovery", "leader-dies-in-synchronization", "leader-fails-after-commit"],
-  ...["leader-fails-before-commit", "leader-fails-while-committing", "repeated-failures"],
+  "deposed-leader",
+  "deposed-leader-late",
+  "far-behind",
+  "five-server-restart",
+  "late-joiner",
+  "late-joiners-win",
+  "leader-dies-in-discovery",
+  "leader-dies-in-synchronization",
+  "leader-fails-after-commit",
+  "leader-fails-before-commit",
+  "leader-fails-while-committing",
+  "repeated-failures",
 ];
 const phases: [string, string[]][] = [
   ...phaseScenarios.map((name): [string, string[]] => [`phases/${name}.txt`, ["simulate", name, "--phases"]]),

@@ -11,8 +11,19 @@ const secrets = [
   "Zq9plain",
   ...[...">|*&!%@`#[]{}\"'\\$?-“"].map((sign) => `${sign}Zq9a`),
   ...[..."\"'\\#},:;=："].map((sign) => `Zq9a${sign}Zq9b`),
-  ...["Zq9a Zq9b", "Zq9a: Zq9b", "Zq9a #Zq9b", "Zq9a, Zq9b", '"Zq9a" Zq9b', "'Zq9a'Zq9b", '"Zq9a\\Zq9b"'],
-  ...["[Zq9a]Zq9b", "{Zq9a, Zq9a}", "$" + "{Zq9a", "$(Zq9a)", "Zq9a\\uZq9b", "!!Zq9a"],
+  "Zq9a Zq9b",
+  "Zq9a: Zq9b",
+  "Zq9a #Zq9b",
+  "Zq9a, Zq9b",
+  '"Zq9a" Zq9b',
+  "'Zq9a'Zq9b",
+  '"Zq9a\\Zq9b"',
+  "[Zq9a]Zq9b",
+  "{Zq9a, Zq9a}",
+  "$" + "{Zq9a",
+  "$(Zq9a)",
+  "Zq9a\\uZq9b",
+  "!!Zq9a",
 ];
 
 const sids = [1, 2, 3];
@@ -89,9 +100,15 @@ const configurations: Readonly<Record<string, (secret: string) => Record<string,
 /** Each has its own reader of configurations. */
 const mainCommands = ["diagnose", "simulate", "status"];
 const otherCommands = [
-  ...["diagnose --json", "explain", "compare", "quiz", "table", "trace"],
+  "diagnose --json",
+  "explain",
+  "compare",
+  "quiz",
+  "table",
+  "trace",
   // These options stop the command after it has read the file, and before its long work.
-  ...["check --servers 99", "lab --zookeeper no-such-folder"],
+  "check --servers 99",
+  "lab --zookeeper no-such-folder",
 ];
 
 const refuse = () => ({ failure: "connect" }) as const;

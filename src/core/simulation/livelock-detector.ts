@@ -151,8 +151,13 @@ export class LivelockDetector {
       const epochs = [epochOf(proposal.zxid), proposal.peerEpoch, epochOf(history.zxid), history.acceptedEpoch];
       for (const value of [...epochs, history.currentEpoch]) clocks.push({ group: `epoch ${part}`, value, isOfVoter });
       return [
-        ...[peerState, proposal.leader, counterOf(proposal.zxid), counterOf(history.zxid)],
-        ...[leader?.stage, learner?.stage, finalizing],
+        peerState,
+        proposal.leader,
+        counterOf(proposal.zxid),
+        counterOf(history.zxid),
+        leader?.stage,
+        learner?.stage,
+        finalizing,
       ].join();
     });
     return { text: texts.join(" "), clocks };

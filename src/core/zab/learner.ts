@@ -234,13 +234,21 @@ function handleNewLeader(state: LearnerState, epoch: number): Result {
   const early = { ...base, currentEpoch: epoch };
   const effects = order.epochFirst
     ? [
-        ...[wroteEpoch, reached("epoch-written", early), ack, reached("acknowledged", early)],
-        ...[...log, reached("transactions-written", history)],
+        wroteEpoch,
+        reached("epoch-written", early),
+        ack,
+        reached("acknowledged", early),
+        ...log,
+        reached("transactions-written", history),
         ...(uncommitted.length > 0 ? [toLeader(state, { kind: "ACK", zxid: lastZxidOf(uncommitted) })] : []),
       ]
     : [
-        ...[...log, reached("transactions-written", complete)],
-        ...[wroteEpoch, reached("epoch-written", history), ack, reached("acknowledged", history)],
+        ...log,
+        reached("transactions-written", complete),
+        wroteEpoch,
+        reached("epoch-written", history),
+        ack,
+        reached("acknowledged", history),
       ];
   const left = logAfter(queued, lastZxidOf(uncommitted.length > 0 ? uncommitted : ready));
   const pendingAck = order.epochFirst ? 0n : lastZxidOf(uncommitted);

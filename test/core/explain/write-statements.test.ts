@@ -188,8 +188,13 @@ test.each<[string, object[], string[]]>([
 
 /** Only S2 and S3 have the write, and S3 takes a snapshot with it. Then S2 is wiped, and S1 leads. */
 const wipedAfterSnapshot = [
-  ...[{ fail: [1] }, { write: 1 }, { fail: [2, 3] }, { restart: [2, 3] }],
-  ...[{ fail: [2, 3] }, { wipe: [2] }, { restart: [1, 2] }],
+  { fail: [1] },
+  { write: 1 },
+  { fail: [2, 3] },
+  { restart: [2, 3] },
+  { fail: [2, 3] },
+  { wipe: [2] },
+  { restart: [1, 2] },
 ];
 
 test.each<[string, object, object[], string]>([

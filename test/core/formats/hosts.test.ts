@@ -4,9 +4,19 @@ import { isLoopbackAddress } from "../../../src/real-ensembles/diagnose/parse/ad
 import { classifyLoopback } from "../../../src/real-ensembles/diagnose/parse/error-causes.ts";
 
 const loopback = [
-  ...["localhost", "LocalHost", "localhost.localdomain", "ip6-localhost"],
-  ...["127.0.0.1", "127.0.1.1", "127.0.0.53%lo", "::ffff:127.0.0.1", "[::ffff:127.0.0.1]"],
-  ...["::1", "[::1]", "0:0:0:0:0:0:0:1", "[0:0:0:0:0:0:0:1]"],
+  "localhost",
+  "LocalHost",
+  "localhost.localdomain",
+  "ip6-localhost",
+  "127.0.0.1",
+  "127.0.1.1",
+  "127.0.0.53%lo",
+  "::ffff:127.0.0.1",
+  "[::ffff:127.0.0.1]",
+  "::1",
+  "[::1]",
+  "0:0:0:0:0:0:0:1",
+  "[0:0:0:0:0:0:0:1]",
 ];
 const wildcard = ["0.0.0.0", "[::]", "[0:0:0:0:0:0:0:0]"];
 const remote = ["zk1", "localhost-2", "localhost2", "127.example.com", "10.127.0.1", "[::12]", "[2001:db8::1]"];

@@ -176,7 +176,13 @@ test("a release maps to the first release with the same behaviour", async () => 
   const versions = ["3.6.3", "3.8.4", "3.9.1", "3.8.6", "3.9.2", "3.9.5", "3.10.0"];
   const read3 = async (version: string) => (await read(`servers: 3\nrelease: ${version}`)).release ?? "3.8.0";
   expect(await Promise.all(versions.map(read3))).toEqual([
-    ...["3.8.0", "3.8.0", "3.8.0", "3.8.5", "3.8.5", "3.9.3", "3.9.3"],
+    "3.8.0",
+    "3.8.0",
+    "3.8.0",
+    "3.8.5",
+    "3.8.5",
+    "3.9.3",
+    "3.9.3",
   ]);
   expect(await problemsOf("servers: 3\nrelease: 3.9", "f")).toEqual([
     "f:2:10: release: expected 3.8.0, 3.8.5 or 3.9.3, found 3.9",

@@ -18,8 +18,16 @@ function arrowsIn(text: string): string[] {
 test("the default election is drawn as its ten votes, and the count is a note on the winner", async () => {
   const text = await diagram("five-server-restart");
   expect(arrowsIn(text)).toEqual([
-    ...["S1>S2 (1, 8)", "S1>S4 (1, 8)", "S2>S1 (2, 8)", "S2>S4 (2, 8)", "S4>S1 (4, 7)", "S4>S2 (4, 7)"],
-    ...["S1>S2 (2, 8)", "S1>S4 (2, 8)", "S4>S1 (2, 8)", "S4>S2 (2, 8)"],
+    "S1>S2 (1, 8)",
+    "S1>S4 (1, 8)",
+    "S2>S1 (2, 8)",
+    "S2>S4 (2, 8)",
+    "S4>S1 (4, 7)",
+    "S4>S2 (4, 7)",
+    "S1>S2 (2, 8)",
+    "S1>S4 (2, 8)",
+    "S4>S1 (2, 8)",
+    "S4>S2 (2, 8)",
   ]);
   expect(text).toContain("Note over s1: 3 of 5 votes");
   expect(text).toMatch(/round 1.*\n(.*->>.*\n){6}.*round 2/);

@@ -144,8 +144,12 @@ describe("discovery", () => {
     expect(story.sections.map(({ start }) => start)).toEqual([0, 205]);
     const [first, second] = story.sections;
     expect(first?.phases.map(({ phase }) => phase)).toEqual([
-      ...["discovery", "discovery", "discovery"],
-      ...["synchronization", "synchronization", "broadcast"],
+      "discovery",
+      "discovery",
+      "discovery",
+      "synchronization",
+      "synchronization",
+      "broadcast",
     ]);
     expect(first?.refusals).toHaveLength(1);
     expect(second?.phases).toEqual([]);

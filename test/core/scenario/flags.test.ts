@@ -101,7 +101,9 @@ describe("flags without a file", () => {
       (await withFlags({ servers, observers: "S2,3" }, text)).servers.map(({ role }) => role);
     expect(await roles("3")).toEqual(["participant", "observer", "observer"]);
     expect(await roles("1,2,3", "servers: [{ sid: 1, group: 1 }, { sid: 2, group: 1, weight: 2 }]")).toEqual([
-      ...["participant", "observer", "observer"],
+      "participant",
+      "observer",
+      "observer",
     ]);
     expect(await failure(() => withFlags({ servers: "2", observers: "2,3" }))).toEqual([
       "--observers: no server 3; servers are 1, 2",

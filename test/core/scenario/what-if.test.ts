@@ -200,8 +200,13 @@ test("a new start order keeps the other steps and the time limits in place", asy
   const steps = (change: string) => stepsOf(applyChanges(cluster, parseChanges(change)));
   expect(steps("start=4,3")).toEqual([{ start: [4], for: 30 }, { wait: 5 }, { start: [3] }, { wait: 6 }, { wait: 8 }]);
   expect(steps("start=4,3,2,1")).toEqual([
-    ...[{ start: [4], for: 30 }, { wait: 5 }, { start: [3] }, { wait: 6 }],
-    ...[{ start: [2], for: 7 }, { start: [1] }, { wait: 8 }],
+    { start: [4], for: 30 },
+    { wait: 5 },
+    { start: [3] },
+    { wait: 6 },
+    { start: [2], for: 7 },
+    { start: [1] },
+    { wait: 8 },
   ]);
 });
 

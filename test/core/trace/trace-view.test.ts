@@ -131,8 +131,14 @@ describe("leaderships", () => {
 
   test("with three leaders at once, each set of leaders is a separate overlap, and zero-length ones are omitted", () => {
     const events = [
-      ...[state(10, 2, "LEADING"), state(20, 3, "LEADING"), state(30, 1, "FOLLOWING"), state(30, 2, "FOLLOWING")],
-      ...[state(40, 4, "LEADING"), state(40, 3, "FOLLOWING"), state(50, 4, "FOLLOWING"), state(50, 5, "LEADING")],
+      state(10, 2, "LEADING"),
+      state(20, 3, "LEADING"),
+      state(30, 1, "FOLLOWING"),
+      state(30, 2, "FOLLOWING"),
+      state(40, 4, "LEADING"),
+      state(40, 3, "FOLLOWING"),
+      state(50, 4, "FOLLOWING"),
+      state(50, 5, "LEADING"),
     ];
     const view = new TraceView(buildTrace(1, events, 60));
     expect(view.overlaps.map(({ leaderships }) => leaderships.map(({ sid }) => sid))).toEqual([

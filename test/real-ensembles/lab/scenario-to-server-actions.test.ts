@@ -83,7 +83,9 @@ test("zoo.cfg lists observers, groups and weights", () => {
     "server.1=127.0.0.1:11:21:participant;127.0.0.1:31",
     "server.2=127.0.0.1:12:22:participant;127.0.0.1:32",
     "server.3=127.0.0.1:13:23:observer;127.0.0.1:33",
-    ...["group.7=1:2", "weight.1=2", "weight.2=1"],
+    "group.7=1:2",
+    "weight.1=2",
+    "weight.2=1",
   ]);
 });
 

@@ -17,8 +17,14 @@ function mapLogs(logs: Logs, change: (text: string, file: string) => string): Lo
 
 /** Patterns for the kinds of log lines from which an election is reconstructed. */
 const linePatterns = [
-  ...[/New election\. My id/g, /Notification: my state:LOOKING/g, /Notification time out/g, / - LOOKING$/gm],
-  ...[/ - (?:LEADING|FOLLOWING)$/gm, /LEADER ELECTION TOOK/g, /Peer state changed/g, /Cannot open channel/g],
+  /New election\. My id/g,
+  /Notification: my state:LOOKING/g,
+  /Notification time out/g,
+  / - LOOKING$/gm,
+  / - (?:LEADING|FOLLOWING)$/gm,
+  /LEADER ELECTION TOOK/g,
+  /Peer state changed/g,
+  /Cannot open channel/g,
 ];
 
 /**

@@ -12,8 +12,12 @@ import { parseArgs } from "node:util";
 
 const program = join(import.meta.dirname, "../../../bin/zk-elect.cjs");
 const examples = [
-  ...["five-server-restart", "five-server-cold-start", "five-server-zxid-wins"],
-  ...["epoch-beats-zxid", "partition", "paused-leader"],
+  "five-server-restart",
+  "five-server-cold-start",
+  "five-server-zxid-wins",
+  "epoch-beats-zxid",
+  "partition",
+  "paused-leader",
 ];
 const { values, positionals } = parseArgs({
   options: { runs: { type: "string", default: "5" } },

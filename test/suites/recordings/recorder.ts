@@ -89,9 +89,15 @@ export class Recorder {
   configure(sid: number, members: readonly number[], extraLines: readonly string[] = []): void {
     const { configFile, dataDir, ports } = this.ensemble.server(sid);
     const lines = [
-      ...["tickTime=500", `initLimit=${this.#recipe.initLimit ?? 10}`, "syncLimit=4", `dataDir=${dataDir}`],
-      ...[`clientPort=${ports.client}`, `clientPortAddress=${loopback}`, "admin.enableServer=false"],
-      ...["4lw.commands.whitelist=*", "standaloneEnabled=false"],
+      "tickTime=500",
+      `initLimit=${this.#recipe.initLimit ?? 10}`,
+      "syncLimit=4",
+      `dataDir=${dataDir}`,
+      `clientPort=${ports.client}`,
+      `clientPortAddress=${loopback}`,
+      "admin.enableServer=false",
+      "4lw.commands.whitelist=*",
+      "standaloneEnabled=false",
       ...members.map((member) => this.memberLine(member, sid)),
       ...extraLines,
     ];

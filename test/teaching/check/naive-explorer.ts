@@ -112,7 +112,9 @@ function keyOf({ servers, queues, lastSent, ...budget }: World): string {
   const ofServer = (server: ElectionState) =>
     server.peerState === "LOOKING"
       ? [
-          ...[server.logicalClock, server.proposal.leader, server.finalizing],
+          server.logicalClock,
+          server.proposal.leader,
+          server.finalizing,
           ...[0, 1, 2].flatMap((voter) => [text(server.recvset.get(voter)), text(server.outofelection.get(voter))]),
         ]
       : [server.peerState, server.current.electionEpoch, server.current.vote.leader];

@@ -20,8 +20,21 @@ export function createFastValidator(schema: LineSchema): FastValidator {
 
 /** A schema with any other keyword is left to valibot. */
 const keywords = new Set([
-  ...["$schema", "description", "type", "const", "enum", "anyOf", "minimum", "maximum", "pattern", "format"],
-  ...["items", "properties", "required", "propertyNames", "additionalProperties"],
+  "$schema",
+  "description",
+  "type",
+  "const",
+  "enum",
+  "anyOf",
+  "minimum",
+  "maximum",
+  "pattern",
+  "format",
+  "items",
+  "properties",
+  "required",
+  "propertyNames",
+  "additionalProperties",
 ]);
 
 function buildValidator(schema: JsonSchema): FastValidator {

@@ -30,16 +30,21 @@ const steps = {
   createElectionAlgorithm: {
     name: "createElectionAlgorithm",
     java: [
-      ...["QuorumPeer.createElectionAlgorithm", "QuorumPeer.electionAlg", "QuorumCnxManager.Listener"],
-      ...["FastLeaderElection.start", "FastLeaderElection.Messenger.start"],
+      "QuorumPeer.createElectionAlgorithm",
+      "QuorumPeer.electionAlg",
+      "QuorumCnxManager.Listener",
+      "FastLeaderElection.start",
+      "FastLeaderElection.Messenger.start",
     ],
   },
   superStart: { name: "super.start", java: ["QuorumPeer.run"] },
   looking: {
     name: "LOOKING",
     java: [
-      ...["QuorumPeer.makeLEStrategy", "QuorumPeer.setCurrentVote", "FastLeaderElection.lookForLeader"],
-      ...["ReadOnlyZooKeeperServer.startup"],
+      "QuorumPeer.makeLEStrategy",
+      "QuorumPeer.setCurrentVote",
+      "FastLeaderElection.lookForLeader",
+      "ReadOnlyZooKeeperServer.startup",
     ],
   },
   following: {
@@ -79,8 +84,9 @@ export const branchSteps: Record<JavaBranch, { readonly line: number; readonly j
   report: {
     line: 1097,
     java: [
-      ...["FastLeaderElection.receivedFollowingNotification", "FastLeaderElection.receivedLeadingNotification"],
-      ...["FastLeaderElection.checkLeader"],
+      "FastLeaderElection.receivedFollowingNotification",
+      "FastLeaderElection.receivedLeadingNotification",
+      "FastLeaderElection.checkLeader",
     ],
   },
 };

@@ -33,7 +33,8 @@ function zxidsOf({ phases, refusals, batches }: Section, simulated: boolean): bi
   const shown = phases.filter(({ phase }) => !simulated || phase !== "broadcast");
   return [
     ...shown.flatMap(({ detail: { zxid = 0n, from = 0n, discarded = [], inTree = [], received = [] } }) => [
-      ...[zxid, from],
+      zxid,
+      from,
       ...[...discarded, ...inTree, ...received].flat(),
     ]),
     ...refusals.map(({ zxid }) => zxid),

@@ -42,17 +42,40 @@ function isReadAsFalse(finding: Finding, config: ConfigFile, facts: Facts): find
 }
 
 const numberKeys = [
-  ...["tickTime", "initLimit", "syncLimit", "clientPort", "secureClientPort", "observerMasterPort", "electionAlg"],
-  ...["clientPortListenBacklog", "maxClientCnxns", "minSessionTimeout", "maxSessionTimeout"],
-  ...["connectToLearnerMasterLimit", "autopurge.snapRetainCount", purgeIntervalKey],
-  ...["quorum.cnxn.threads.size", "multiAddress.reachabilityCheckTimeoutMs"],
+  "tickTime",
+  "initLimit",
+  "syncLimit",
+  "clientPort",
+  "secureClientPort",
+  "observerMasterPort",
+  "electionAlg",
+  "clientPortListenBacklog",
+  "maxClientCnxns",
+  "minSessionTimeout",
+  "maxSessionTimeout",
+  "connectToLearnerMasterLimit",
+  "autopurge.snapRetainCount",
+  purgeIntervalKey,
+  "quorum.cnxn.threads.size",
+  "multiAddress.reachabilityCheckTimeoutMs",
 ];
 
 const booleanKeys = [
-  ...["quorumListenOnAllIPs", "syncEnabled", "standaloneEnabled", "reconfigEnabled", "sslQuorum", "portUnification"],
-  ...["localSessionsEnabled", "localSessionsUpgradingEnabled", "multiAddress.enabled", "quorum.auth.enableSasl"],
-  ...["quorum.auth.learnerRequireSasl", "quorum.auth.serverRequireSasl", "sslQuorumReloadCertFiles"],
-  ...["multiAddress.reachabilityCheckEnabled", "jvm.pause.monitor"],
+  "quorumListenOnAllIPs",
+  "syncEnabled",
+  "standaloneEnabled",
+  "reconfigEnabled",
+  "sslQuorum",
+  "portUnification",
+  "localSessionsEnabled",
+  "localSessionsUpgradingEnabled",
+  "multiAddress.enabled",
+  "quorum.auth.enableSasl",
+  "quorum.auth.learnerRequireSasl",
+  "quorum.auth.serverRequireSasl",
+  "sslQuorumReloadCertFiles",
+  "multiAddress.reachabilityCheckEnabled",
+  "jvm.pause.monitor",
 ];
 
 const pathKeys = ["dataDir", "dataLogDir", "dynamicConfigFile"];

@@ -16,10 +16,7 @@ export function collectServerNames(facts: Facts): ServerName[] {
   const confirmedLogs = logs.filter((log) => !hasGuessedSid(log, assumed));
   // If zk-1.log is known to be from server 1, then zk-2.log is from server 2.
   const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
-  const shown = new Set([
-    ...confirmedLogs.map(({ sid }) => sid),
-    ...[...quiet, ...myids.flatMap(({ id }) => id ?? [])],
-  ]);
+  const shown = new Set([...confirmedLogs.map(({ sid }) => sid), ...quiet, ...myids.flatMap(({ id }) => id ?? [])]);
   const hosts = answers.flatMap(({ host, sid }) =>
     sid === undefined || host === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
   );

@@ -76,8 +76,11 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "keys-unread",
     [
-      ...["Error from callback", "Failed to create key manager", "Failed to create trust manager"],
-      ...["Error creating SSL context and options", "unable to set up SslAuthProvider"],
+      "Error from callback",
+      "Failed to create key manager",
+      "Failed to create trust manager",
+      "Error creating SSL context and options",
+      "unable to set up SslAuthProvider",
       "No trust manager available to authenticate",
       "Failed to load authentication certificates for admin server",
     ],
@@ -95,9 +98,12 @@ export const recoverableErrorPatterns: readonly Pattern[] = [
   defineFailure(
     "login-ended",
     [
-      ...["The TGT cannot be renewed beyond the next expiry date", "Could not refresh TGT for principal"],
-      ...["Failed to refresh TGT: refresh thread exiting now", "exiting refresh thread. Check clock sync"],
-      ...["This may indicate a clock skew problem", "Could not renew TGT due to problem"],
+      "The TGT cannot be renewed beyond the next expiry date",
+      "Could not refresh TGT for principal",
+      "Failed to refresh TGT: refresh thread exiting now",
+      "exiting refresh thread. Check clock sync",
+      "This may indicate a clock skew problem",
+      "Could not renew TGT due to problem",
     ],
     /^(?:Could not renew TGT due to problem|The TGT cannot be renewed beyond|Could not refresh TGT for principal|Failed to refresh TGT: refresh thread|next ?[Rr]efresh: ?.*(?:is in the past: exiting refresh thread|is later than expiry))/,
   ),

@@ -91,10 +91,7 @@ export const faqAnswers: readonly Answer[] = [
   },
   {
     entry: { question: "winner" },
-    patterns: [
-      ...["why elects", "why leader not|howMany", "who leader|elects|election"],
-      ...["same zxid|vote|epoch|data"],
-    ],
+    patterns: ["why elects", "why leader not|howMany", "who leader|elects|election", "same zxid|vote|epoch|data"],
     alsoAllowed: "who leader election elects not howMany when fails handles works acts zxid vote",
   },
   {

@@ -2,21 +2,18 @@ import { majorityOf } from "../../../core/trace/cluster/quorum.ts";
 import type { QuorumCounts } from "./quorum-sizes.en.ts";
 
 const numerals: readonly (readonly string[])[] = [
-  ...[
-    ["one", "一"],
-    ["two", "二", "两", "兩"],
-    ["three", "三"],
-    ["four", "四"],
-    ["five", "五"],
-    ["six", "六"],
-  ],
-  ...[
-    ["seven", "七"],
-    ["eight", "八"],
-    ["nine", "九"],
-    ["ten", "十"],
-    ["eleven", "十一"],
-  ],
+  ["one", "一"],
+  ["two", "二", "两", "兩"],
+  ["three", "三"],
+  ["four", "四"],
+  ["five", "五"],
+  ["six", "六"],
+
+  ["seven", "七"],
+  ["eight", "八"],
+  ["nine", "九"],
+  ["ten", "十"],
+  ["eleven", "十一"],
 ];
 
 const measure = String.raw`\s*(?:台|臺|个|個)?(?:的)?`;

@@ -114,8 +114,15 @@ function pickStepFields(step: object | undefined): object {
 
 /** The kinds of explanation entries that describe what happens after a decision. */
 const afterDecisionKinds: readonly string[] = [
-  ...["established", "discovered", "refused", "synchronized", "acknowledged"],
-  ...["survived", "lost", "kept", "snapshot-vote"],
+  "established",
+  "discovered",
+  "refused",
+  "synchronized",
+  "acknowledged",
+  "survived",
+  "lost",
+  "kept",
+  "snapshot-vote",
 ];
 
 /**

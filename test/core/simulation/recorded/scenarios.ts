@@ -84,9 +84,12 @@ export const recordedScenarios: readonly RecordedScenario[] = [
     { start: [3], for: 2 },
     { pause: [1], for: 10 },
     { resume: [1] },
-    ...[{ fail: three }, { restart: three }],
-    ...[{ fail: three }, { restart: three }],
-    ...[{ fail: three }, { restart: three }],
+    { fail: three },
+    { restart: three },
+    { fail: three },
+    { restart: three },
+    { fail: three },
+    { restart: three },
   ]),
   // Server 2 starts when server 3 is already serving. Follower 1 gets a snapshot at its first restart, and still has it
   // at all later ones.

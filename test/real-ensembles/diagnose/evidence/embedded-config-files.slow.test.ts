@@ -177,8 +177,13 @@ describe("files that are printed one after another", () => {
   test.each(titles)("are separated by %s", async (_, title) => {
     const shown = (id: number, ...ids: number[]) =>
       [
-        ...[title("/data/myid"), `${id}`, "", title("/conf/zoo.cfg"), main],
-        ...[title("/data/zoo.cfg.dynamic"), list(...ids)],
+        title("/data/myid"),
+        `${id}`,
+        "",
+        title("/conf/zoo.cfg"),
+        main,
+        title("/data/zoo.cfg.dynamic"),
+        list(...ids),
       ].join("\n");
     expect(await diagnoseIssue(shown(1, 1, 2, 3))).toMatchObject({ told: [], looked: { configs: 2, myids: 1 } });
     expect((await diagnoseIssue(shown(2, 1))).told).toEqual(["not-in-list [2] 2"]);

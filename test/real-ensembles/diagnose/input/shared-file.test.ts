@@ -222,7 +222,7 @@ test("a server whose votes have no id is not said to get none", async () => {
 test("lines with an id count for their server, although other lines of the file have none", async () => {
   const elections = [20, 40, 60, 80].flatMap((seconds) => [
     ofPeer(3, ...leads(seconds, 3)),
-    ...[1, 2].map((sid) => ofPeer(sid, ...[losesLeader(seconds), ...follows(seconds, sid, 3)])),
+    ...[1, 2].map((sid) => ofPeer(sid, losesLeader(seconds), ...follows(seconds, sid, 3))),
   ]);
   const text = mixedWithIds + onThread("NIOWorkerThread-1", rejects(3)) + elections.join("");
   const { findings, err } = await diagnose("server.log", text);

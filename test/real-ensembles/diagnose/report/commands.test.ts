@@ -57,7 +57,13 @@ test("a command stays whole in a numbered step, and in what an inconclusive repo
 
 test("the sentence around a command is wrapped as usual", () => {
   expect(wrap("Run ss -ltnp, or ss -ltnp again. Try ping -M.", 1, ["ss -ltnp"])).toEqual([
-    ...["Run", "ss -ltnp,", "or", "ss -ltnp"],
-    ...["again.", "Try", "ping", "-M."],
+    "Run",
+    "ss -ltnp,",
+    "or",
+    "ss -ltnp",
+    "again.",
+    "Try",
+    "ping",
+    "-M.",
   ]);
 });

@@ -69,9 +69,17 @@ const isPlain = (name: string): boolean =>
 export const consistentRecordings = recordings.filter(
   (name) =>
     ![
-      ...["duplicate-myid", "members-disagree", "unlisted-follower", "3.8.0-reconfig-add-server"],
-      ...["swapped-ids", "started-twice", "removed-member", "left-behind", "with-promoted-observers"],
-      ...["with-reconfigured-members", "with-restarted-members"],
+      "duplicate-myid",
+      "members-disagree",
+      "unlisted-follower",
+      "3.8.0-reconfig-add-server",
+      "swapped-ids",
+      "started-twice",
+      "removed-member",
+      "left-behind",
+      "with-promoted-observers",
+      "with-reconfigured-members",
+      "with-restarted-members",
     ].includes(name) && isPlain(name),
 );
 

@@ -27,14 +27,29 @@ const editOneLine = (matches, changes) => (lines) => {
 
 const booleans = ["true", "true", "false", "TRUE", "False", "yes", "1", "", '"true"', "true # on"];
 const booleanKeys = [
-  ...["quorumListenOnAllIPs", "syncEnabled", "standaloneEnabled", "reconfigEnabled", "sslQuorum", "portUnification"],
-  ...["localSessionsEnabled", "localSessionsUpgradingEnabled", "sslQuorumReloadCertFiles", "jvm.pause.monitor"],
-  ...["multiAddress.enabled", "multiAddress.reachabilityCheckEnabled"],
+  "quorumListenOnAllIPs",
+  "syncEnabled",
+  "standaloneEnabled",
+  "reconfigEnabled",
+  "sslQuorum",
+  "portUnification",
+  "localSessionsEnabled",
+  "localSessionsUpgradingEnabled",
+  "sslQuorumReloadCertFiles",
+  "jvm.pause.monitor",
+  "multiAddress.enabled",
+  "multiAddress.reachabilityCheckEnabled",
 ];
 const numbers = ["0", "1", "60", "-1", "+3", "007", "1.5", "1e3", "", "10s", "2147483647", "2147483648", "5 "];
 const numberKeys = [
-  ...["maxClientCnxns", "autopurge.snapRetainCount", "autopurge.purgeInterval", "clientPortListenBacklog"],
-  ...["connectToLearnerMasterLimit", "quorum.cnxn.threads.size", "observerMasterPort", "snapCount"],
+  "maxClientCnxns",
+  "autopurge.snapRetainCount",
+  "autopurge.purgeInterval",
+  "clientPortListenBacklog",
+  "connectToLearnerMasterLimit",
+  "quorum.cnxn.threads.size",
+  "observerMasterPort",
+  "snapCount",
 ];
 const saslKeys = ["enableSasl", "learnerRequireSasl", "serverRequireSasl"].map((key) => `quorum.auth.${key}`);
 

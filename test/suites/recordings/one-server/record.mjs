@@ -99,8 +99,14 @@ function run(classes, all) {
   const output = execFileSync(
     "java",
     [
-      ...["-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", `-Dlog4j.configuration=file:${here}../log4j.properties`],
-      ...[...options, "-cp", [classes, ...classPath].join(":"), "org.apache.zookeeper.server.quorum.OneServer", "16"],
+      "-XX:+UseSerialGC",
+      "-XX:TieredStopAtLevel=1",
+      `-Dlog4j.configuration=file:${here}../log4j.properties`,
+      ...options,
+      "-cp",
+      [classes, ...classPath].join(":"),
+      "org.apache.zookeeper.server.quorum.OneServer",
+      "16",
     ],
     { input: all.map(lineOf).join("\n"), encoding: "utf8", timeout: 300_000, maxBuffer: 2 ** 28 },
   );

@@ -66,9 +66,14 @@ function javaArguments(scenario: Scenario, sessionMs: number, { folder }: Ensemb
     partitions: scenario["znode-race"]?.partitions ?? 1,
   };
   return [
-    ...["-Xmx64m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1", "-XX:-UsePerfData"],
+    "-Xmx64m",
+    "-XX:+UseSerialGC",
+    "-XX:TieredStopAtLevel=1",
+    "-XX:-UsePerfData",
     ...Object.entries(properties).map(([name, value]) => `-D${name}=${value}`),
-    ...["-cp", [folder, ...jars].join(":"), "Participants"],
+    "-cp",
+    [folder, ...jars].join(":"),
+    "Participants",
   ];
 }
 

@@ -16,7 +16,12 @@ export interface NeighbourFailure {
 const prefix = /^(?:([\w.@-]+) +\| ?|\[pod\/([\w.-]+)\/[\w.-]+\] ?)(?=\S)/;
 /** Failures that ZooKeeper cannot have caused in another container. */
 const localFailures: ReadonlySet<string> = new Set([
-  ...["no-jvm", "jvm-crashed", "script-failed", "out-of-memory", "disk-error", "thread-died"],
+  "no-jvm",
+  "jvm-crashed",
+  "script-failed",
+  "out-of-memory",
+  "disk-error",
+  "thread-died",
 ]);
 
 export function readNeighbourFailures(document: Document): NeighbourFailure[] {

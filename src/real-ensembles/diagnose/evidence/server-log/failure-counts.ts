@@ -33,8 +33,17 @@ const maxEntries = 2000;
 
 /** Only the exception says what went wrong, so each exception is counted separately. */
 const signaturesWithCause: ReadonlySet<string> = new Set([
-  ...["database", "aborted", "invalid-config", "cannot-listen", "cannot-bind"],
-  ...["client-store", "sasl-failed", "challenge", "netty-exception", "peer-exception", "learner-broken"],
+  "database",
+  "aborted",
+  "invalid-config",
+  "cannot-listen",
+  "cannot-bind",
+  "client-store",
+  "sasl-failed",
+  "challenge",
+  "netty-exception",
+  "peer-exception",
+  "learner-broken",
 ]);
 
 /** Zxids, ports and addresses vary between repeats. */
@@ -43,8 +52,13 @@ const withoutNumbers = memoize((cause) => cause.replace(/0x[0-9a-f]+|\d+/g, ""))
 /** Each line of these is an event of its own. An error that can keep a server out of the quorum is not one. */
 const eventSignatures: ReadonlySet<string> = new Set([
   ...recoverableErrorNames,
-  ...["too-many-connections", "client-refused", "client-handshake", "command-blocked"],
-  ...["voter-left", "zxid-rollover", "client-ahead"],
+  "too-many-connections",
+  "client-refused",
+  "client-handshake",
+  "command-blocked",
+  "voter-left",
+  "zxid-rollover",
+  "client-ahead",
 ]);
 
 export class FailureCounts {

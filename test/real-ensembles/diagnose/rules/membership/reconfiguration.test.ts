@@ -39,7 +39,11 @@ test("a server that lists only removed members is told to update its list, not t
     ),
     "zk4.log": logOf(
       ...([4, [0, "LEADING"], joins(0.2, 5), ...leads(0.4, "4, 5")] as const),
-      ...[isUnlisted(0.6, 1, "100000009"), isUnlisted(0.7, 2, "100000009"), loses(4, 1), loses(4.1, 2), joins(30, 5)],
+      isUnlisted(0.6, 1, "100000009"),
+      isUnlisted(0.7, 2, "100000009"),
+      loses(4, 1),
+      loses(4.1, 2),
+      joins(30, 5),
     ),
     "zk5.log": logOf(5, ...follows(0.1)),
   });
@@ -127,7 +131,10 @@ test("a peer that a server does not contact after a reconfiguration was removed"
   const log = (...more: LogEntry[]) =>
     logOf(
       ...([1, [0, "LOOKING"], notificationEntry(0.1, 2), notificationEntry(0.2, 3), ...follows(1), ...more] as const),
-      ...[[30, "LOOKING"] as LogEntry, refusedEntry(30.1, 2), ...waits, refusedEntry(43, 2)],
+      [30, "LOOKING"] as LogEntry,
+      refusedEntry(30.1, 2),
+      ...waits,
+      refusedEntry(43, 2),
     );
   const supportIn = async (text: string) => (await diagnoseTexts({ "zk1.log": text })).findings;
   expect(await supportIn(log(change))).toMatchObject([{ kind: "no-quorum", support: { have: 1, need: 2, of: 2 } }]);
