@@ -175,3 +175,6 @@ export const failsLeader: All.ClusterDescription = { servers: 3, steps: [{ fail:
 
 // Since 1.4.0
 export const namesRoles: All.ClusterDescription = { servers: 3, steps: [{ stop: "follower" }, { start: "all" }] };
+
+// Since 1.12.0
+export const namesHosts: All.ClusterDescription = { release: "3.9.4", servers: [{ sid: 1, name: "red", host: "zk1" }] };
