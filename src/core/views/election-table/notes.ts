@@ -136,16 +136,40 @@ function findWrites(view: ZooKeeperView, steps: readonly StepRows[]): WriteState
 
 /** All periods with several leaders share the first note. */
 function toElectionNotes(statements: readonly FooterStatement[], context: NoteContext): Note[] {
-  const { view, messages } = context;
-  const notes = statements
+  const notes = moveLastingToEnd(statements, context)
     .filter((statement) => statement.kind !== "overlap" && !repeatsCutOff(statement, statements, context))
     .map((statement) => toNote(statement, context));
-  const overlaps = statements.filter(({ kind }) => kind === "overlap");
-  if (overlaps.length === 0) return notes;
-  const sentences = overlaps.map((overlap) => describeStatement(overlap, context));
+  const overlaps = statements.filter((statement) => statement.kind === "overlap");
+  return overlaps.length === 0 ? notes : [toOverlapNote(overlaps, context), ...notes];
+}
+
+function toOverlapNote(overlaps: readonly Extract<FooterStatement, { kind: "overlap" }>[], context: NoteContext): Note {
+  const { view, messages } = context;
   const step = findCommonStep(overlaps.map((overlap) => overlap.step));
-  if (!isShortNote(step, context)) sentences.push(messages.overlapMeaning(view.trace.header.source === "log"));
-  return [{ text: messages.sentences(sentences), step }, ...notes];
+  const isLog = view.trace.header.source === "log";
+  const isShort = !isLog && isShortNote(step, context) && overlaps.every(({ isOver, isTimed }) => isOver && isTimed);
+  const sentences = isShort
+    ? overlaps.map(({ sids, ms }) => messages.shortOverlap(sids, ms))
+    : [...overlaps.map((overlap) => describeStatement(overlap, context)), messages.overlapMeaning(isLog)];
+  return { text: messages.sentences(sentences), step };
+}
+
+/** Servers that got stuck in an earlier step may still be. Their note then belongs to the last step. */
+function moveLastingToEnd(statements: readonly FooterStatement[], context: NoteContext): FooterStatement[] {
+  const { view } = context;
+  const timeline = timelineOf(view);
+  const lasting = timeline
+    .stuckAt(timeline.end)
+    .map(({ sids, obstacle }) =>
+      statements.findLast(
+        (statement) => statement.kind === "stuck" && isSameData([statement.sids, statement.obstacle], [sids, obstacle]),
+      ),
+    );
+  return statements.map((statement) =>
+    lasting.includes(statement) && isPast(statement.step, context)
+      ? { ...statement, step: view.steps.length }
+      : statement,
+  );
 }
 
 /** For an earlier step, "It was cut off" has said why the servers on that side stayed LOOKING. */

@@ -15,11 +15,6 @@ test.each([
     "S1 still has a quorum (2 of 3), so it stays",
     "S1 still had a quorum (2 of 3), so it stayed",
   ],
-  [
-    "--servers 3 --leader 1 --partition 2",
-    "S2 stays LOOKING: it cannot reach",
-    "S2 stayed LOOKING: it could not reach",
-  ],
   ["--servers 3 --start 3,2,1", "The vote of S1 changes nothing", "The vote of S1 changed nothing"],
   ["--servers 3 --leader 3 --fail 3 --start 3", "Why does S3 not lead again?", "Why did S3 not lead again?"],
   ["late-joiner", "whose zxid is higher?", "whose zxid was higher?"],
@@ -28,12 +23,27 @@ test.each([
   ["leader-fails-before-commit", "zxid 1:9 is lost", "zxid 1:9 was lost"],
   ["leader-fails-while-committing", "zxid 1:9 is not lost", "zxid 1:9 was not lost"],
   ["--zxid 2:1,1:1,1:1 --epoch 1", "S1 does not start", "S1 did not start"],
-  ["--zxid 4:9,0,0 --start 2+3,1", "it has accepted a higher epoch", "it had accepted a higher epoch"],
 ])("the note of %s is in the present tense until a step follows: %s", async (flags, present, past) => {
   expect(flat(await print(flags))).toContain(present);
   const later = flat(await print(`${flags} --then --write 1`));
   expect(later).toContain(past);
   expect(later).not.toContain(present);
+});
+
+test.each([
+  [
+    "--servers 3 --leader 1 --partition 2",
+    "--heal",
+    "S2 stays LOOKING: it cannot reach the leader, S1. It serves no clients.",
+    "S2 stayed LOOKING: it could not reach",
+  ],
+  ["--zxid 4:9,0,0 --start 2+3,1", "--fail 1", "it has accepted a higher epoch", "it had accepted a higher epoch"],
+])("a server that is stuck after %s is so at the last step, unless that is %s", async (flags, remedy, present, past) => {
+  const [, lastNotes] = flat(await print(`${flags} --then --write 1 --write 1`)).split(/.*Step \d/);
+  expect(lastNotes).toContain(present);
+  const ended = flat(await print(`${flags} --then ${remedy}`));
+  expect(ended).toContain(past);
+  expect(ended).not.toContain(present);
 });
 
 test.each([
@@ -58,6 +68,7 @@ const notesOf = (table: string) => table.split("\n\n").slice(2).join("\n").trimE
 test("a healed partition has eight lines of notes, and --full adds the lessons", async () => {
   const flags = "--servers 3 --partition leader --heal";
   expect(notesOf(await print(flags))).toHaveLength(8);
+  expect(await print(flags)).toContain("only one could commit");
   expect(flat(await print(`${flags} --full`))).toContain("Only one leader can have a majority");
 });
 
