@@ -35,7 +35,7 @@ test("only the JSON of --why-not has a higher epoch that wins by losing writes, 
 });
 
 test.each([
-  ["en", "The changed run would lose 2 acknowledged writes. The original run keeps them."],
+  ["en", "In the changed run, 2 acknowledged writes would be lost. The original run keeps them."],
   ["zh-CN", "改动之后会丢失 2 次已确认的写入；原来不会丢失。"],
 ])("--what-if names the price in %s", async (language, sentence) => {
   expect(await explain(`${stale(3)} --what-if 3.epoch=1,2.epoch=1 --lang ${language}`)).toContain(sentence);
