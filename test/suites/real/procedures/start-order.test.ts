@@ -263,7 +263,7 @@ test("once an emptied voter has elected a stale one, the steps save the writes t
   const report = await diagnose(deployment);
   expect(report).toContain("Do not start or restart any server yet.");
   await performSteps(deployment, listSteps(report, "Start order:"));
-  expect(deployment.reportOnCopies).toMatch(/Do\s+not\s+start\s+a\s+stopped\s+ensemble\s+yet/);
+  expect(deployment.reportOnCopies).toMatch(/Do\s+not\s+start\s+a\s+stopped\s+server\s+yet/);
 
   await deployment.serve([1, 2]);
   await deployment.serve();
