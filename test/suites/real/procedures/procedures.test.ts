@@ -7,6 +7,7 @@ import { describe, expect, test, vi } from "vitest";
 import { type Advice, wordAdvice } from "../../../../src/real-ensembles/diagnose/messages/advice.ts";
 import * as procedures from "../../../../src/real-ensembles/diagnose/messages/procedures.en.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { runProgram } from "../../../cli/run-program.ts";
@@ -171,7 +172,8 @@ async function diagnose(
   if (action) expect(finding.dataAdvice).toMatchObject({ action });
 
   // The JSON has no text, so the fix is rendered here. It must be what the program prints, and use the procedure.
-  const { fix } = describeFinding(finding, diagnoseMessagesOf("en"), situation && { situation });
+  const fixOf = (each: Finding) => describeFinding(each, diagnoseMessagesOf("en"), situation && { situation }).fix;
+  const fix = fixOf(finding);
   // The program calls a server by the name of its folder if no log shows its id.
   expect(decodeURIComponent(annotations.out).replace(/server-(\d)(?!\/)/g, "S$1")).toContain(fix);
   const { results } = vi.mocked(exported[procedure] as () => Advice).mock;
@@ -181,6 +183,11 @@ async function diagnose(
   if (chosen === undefined) throw new Error(`${procedure} is not in the fix: ${fix}`);
   const repairs = decodeURIComponent(annotations.out).match(/ -r -y /g) ?? [];
   if (fault.repairs !== undefined) expect(repairs, "the repairs in the report").toHaveLength(fault.repairs);
+  if (chosen.includes("Follow the steps of the other rebuild")) {
+    const [other] = findings.filter((each) => each !== finding && each.dataAdvice?.action === "rebuild");
+    expect(other?.dataAdvice, "the source of the other rebuild").toEqual(finding.dataAdvice);
+    return listSteps(fixOf(other as Finding));
+  }
   if (!chosen.includes("do all the steps for that server, then repeat")) return listSteps(chosen);
   return finding.sids.flatMap((sid) => listSteps(chosen.replaceAll("that server", `S${sid}`)));
 }
