@@ -58,13 +58,13 @@ test.each([
   ],
   [
     "--servers 3 --leader 3 --partition 3/1,2 --heal --why-not 3",
-    `S3 was cut off when S2 was elected in step 1: its side of the network had only 1 of 3 votes. It now follows S2. ${stays}`,
+    `S3 was cut off when S2 was elected in step 1: its side of the network had only 1 of 3 votes. S3 now follows S2. ${stays}`,
   ],
   [
     "--servers 3 --leader 3 --pause 3 --why-not 3",
     "S3 was paused when S2 was elected, so the others got no vote from it.",
   ],
-  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /no vote from it\. It now follows S2\. A leader stays/],
+  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /no vote from it\. S3 now follows S2\. A leader stays/],
   ["--servers 3 --leader 3 --pause 3 --resume 3 --pause 3 --why-not 3", /no vote from it\.$/],
   ["--servers 3 --leader 3 --fail 1,2 --fail 3 --why-not 3", /^S3 is down: it failed in step 2\. There is no leader/],
   // Starting S1 would elect S1.
