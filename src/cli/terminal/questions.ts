@@ -80,8 +80,9 @@ async function listGuesses(line: string, question: Question, context: QuestionCo
   const isAboutRun = question.asksForResult || (question.sids.length > 0 && findEpochStartIn(line) === undefined);
   const found = isAboutRun ? undefined : lookUpShortAnswer(line, language);
   if (found && !isBetterToldByRun(found, question)) {
-    // A definition may not say yes or no.
-    const isCertain = !found.isNearest && !question.mayBeAboutRun && !(found.isDefinition && question.asksYesOrNo);
+    // A definition may not say why, or yes or no.
+    const mayMissPoint = found.isDefinition && (question.asksWhy || question.asksYesOrNo);
+    const isCertain = !found.isNearest && !question.mayBeAboutRun && !mayMissPoint;
     return [quoteRules(found, isCertain, line, context)];
   }
   if (question.asksWhatIf) return promptMessagesOf(language).play.tryIt;

@@ -116,6 +116,7 @@ export function parseQuestion(line: string, names: Description["names"]): Questi
   const isPlain = hasOnlyPlainWords && (asksWhy || whoWord.test(text) || sids.length > 0);
   // "Who did S1 pick?" is not about the leader either.
   const asksWhoElse = otherThanLeaderWord.test(text) || (sids.length > 0 && whoWord.test(text));
+  const namesResult = resultWord.test(text) || (lossWord.test(text) && winWord.test(text));
   return {
     sids,
     isAboutLeader: isPlain && (asksWhy || !asksWhoElse),
@@ -123,7 +124,7 @@ export function parseQuestion(line: string, names: Description["names"]): Questi
     assumes: asksWhy ? findAssumption(text) : undefined,
     mayBeAboutRun: runWord.test(text),
     asksYesOrNo: yesOrNoFrame.test(text),
-    asksForResult: isPlain || (asksWhy && sids.length > 0 && resultWord.test(text)),
+    asksForResult: isPlain || (asksWhy && sids.length > 0 && namesResult),
     asksWhatIf: !asksWhy && whatIfWord.test(text) && !(sids.length === 1 && upWord.test(text)),
   };
 }

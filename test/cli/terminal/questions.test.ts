@@ -60,6 +60,7 @@ test("a question at the result keeps the prompt, and is not about a later expect
 
 test.each([
   ["five-server-restart", "why did S3 fail", "--why-not 3"],
+  ["five-server-cold-start", "S5 has the biggest id, so why isn't it the leader?", "--why-not 5"],
   ["five-server-restart", "why not 1,4", "--why-not 1"],
   ["five-server-restart", "why 10 s later?", "--brief"],
   ["five-server-restart", "why did the leader give up?", "--brief"],
@@ -83,6 +84,15 @@ test.each([
   const [, , answered] = await typeLines(`simulate ${name} --play`, ["99", line]);
   const doubt = packed("Nearest match (it may not cover your whole question):");
   expect(packed(answered)).toContain(doubt + (await explain(`${name} ${flags}`)));
+});
+
+test.each([
+  ["what is an internal vote?", "Best match"],
+  ["为什么每台服务器一开始都投给自己？", "Nearest match"],
+])("a definition is a sure answer only if the question does not ask why: %s", async (line, heading) => {
+  const [, , answered] = await typeLines("simulate --play", ["5", line]);
+  expect(answered).toContain(heading);
+  expect(packed(answered)).toContain(packed("starts by voting for itself"));
 });
 
 test.each([
