@@ -46,6 +46,18 @@ test.each([
   expect(ended).not.toContain(present);
 });
 
+test("a server that is cut off twice has a past note for the first time, and a present note at the end", async () => {
+  const table = flat(await print("--servers 3 --leader 1 --partition 2 --heal --partition 2 --write 1"));
+  expect(table).toMatch(/Step 1 .*S2 stayed LOOKING.* Step 4 S2 stays LOOKING/);
+  expect(table).not.toContain("Step 3");
+});
+
+test("two leaders of an earlier step are in the present tense if both still lead", async () => {
+  const steps = [{ pause: [3] }, { resume: [3], for: 0 }, { fail: [1], for: 0 }];
+  const table = flat(await print("-", JSON.stringify({ servers: 3, leader: 3, steps })));
+  expect(table).toContain("Step 2 S2 and S3 are LEADING at the same time.");
+});
+
 test.each([
   ["en", "This repeated every 604 ms: S2 counted enough votes for S3, but S3 itself received too few votes"],
   ["zh", "当时每隔 604 ms"],

@@ -59,6 +59,15 @@ describe("explain names no dead leader", () => {
   });
 });
 
+test.each([
+  ["--until", "02:00:50"],
+  ["--election", "1"],
+])("trace %s %s ends before the outage, and keeps the leader", async (option, value) => {
+  const files = filesOf(tails(logsAt("two-killed", "t45"), 500));
+  const trace = await run(["trace", ...Object.keys(files), option, value, "--json"], { files });
+  expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: "3" });
+});
+
 test("a tail with nothing but stack frames gives no all-clear", async () => {
   const isFrame = ({ text }: { text: string }) => text.startsWith("\tat ");
   const logs = cutEach(logsAt("two-killed", "t45"), (lines, sid) =>
