@@ -93,7 +93,7 @@ export interface Question {
   /** "Who leads?" and "Why not S4?", in any words that can mean nothing else. */
   readonly isAboutLeader: boolean;
   readonly asksWhy: boolean;
-  /** What a "why" takes for granted about its first server, or else about there being a leader. */
+  /** The outcome that a "why" assumes for its first server. Without a server, "win" means that there is a leader. */
   readonly assumes: "win" | "loss" | undefined;
   /** It may want a fact of this run, which `rules` cannot know. */
   readonly mayBeAboutRun: boolean;

@@ -50,7 +50,7 @@ export function findOutdatedLeader(
   return isOutdated ? { leader, at: shiftTimestamp(anchor.at, seenMs - anchor.ms) } : undefined;
 }
 
-/** For a server whose last lines cannot be told from those of another one in its file. */
+/** For a server in a shared file whose last lines could be another server's. */
 function spanUntilLastRecord(sid: number, recorder: StateRecorder): LogSpan | undefined {
   const ms = recorder.changesOf(sid).at(-1)?.last.ms;
   return ms === undefined ? undefined : emptySpan(sid, ms, ms);

@@ -102,7 +102,7 @@ function dropEarlyRoles(
   };
   const findLogEndMs = (sid: number) => Math.max(...spans.flatMap((span) => (span.sid === sid ? span.to : [])));
   const isEarly = (sid: number) => {
-    // The log goes on after `--until`, or its last lines cannot be told from those of another server.
+    // Its end is unknown: the log continues after `--until`, or its last lines could be another server's.
     if (lastLogs(logs).some((log) => log.sid === sid && !log.ending)) return false;
     const seenMs = Math.max(findLogEndMs(sid), states.lastSeenMs(sid) ?? Number.NEGATIVE_INFINITY);
     return coverage.isBeforeHole(seenMs, findWatchedSinceMs(sid));
