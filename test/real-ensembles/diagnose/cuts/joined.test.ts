@@ -75,3 +75,17 @@ test("a tail with nothing but stack frames gives no all-clear", async () => {
   );
   expect(await askFiles("diagnose", logs)).toMatchObject({ code: 4, isAllClear: false });
 });
+
+test("a failed start without an id, which belongs to the only known server, is no further server", async () => {
+  const header = "2027-01-01 10:00:00,000 [myid:] -";
+  const failedStart = [
+    `${header} INFO  [main:o.a.z.s.q.QuorumPeerConfig@177] - Reading configuration from: /conf/zoo.cfg`,
+    `${header} ERROR [main:o.a.z.s.q.QuorumPeerMain@99] - Invalid config, exiting abnormally`,
+  ];
+  const files = {
+    "zookeeper-root-server-host.out": `${failedStart.join("\n")}\n`,
+    "zookeeper-zk-server-host.out": filesOf(logsAt("idle", "idle"))["zk3.log"] ?? "",
+  };
+  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
+  expect(JSON.parse(out).looked.servers).toEqual([3]);
+});
