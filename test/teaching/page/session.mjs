@@ -136,6 +136,15 @@ class Session {
 export async function load(page, url) {
   await page.goto(url);
   await page.waitForSelector("main", { state: "attached" });
+  await page.evaluate(nextPaint);
+}
+
+/**
+ * Runs in the browser. A drawing adapts to its panel's new size only just before the next paint, so a check that
+ * measures earlier can find a layout that no user sees.
+ */
+export function nextPaint() {
+  return new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
 }
 
 /** Returns what a scene shows: its heading, caption and position, and each server as "S1 LEADING". */

@@ -1,7 +1,7 @@
 // Measures the size of the playground, and the CPU time that Chromium's main thread needs for a step and for a change.
 import { statSync } from "node:fs";
 import { fileURLToPath } from "node:url";
-import { load, withSession } from "../../../teaching/page/session.mjs";
+import { load, nextPaint, withSession } from "../../../teaching/page/session.mjs";
 import { median, print } from "../measure.mjs";
 
 export function bench() {
@@ -36,7 +36,7 @@ async function createTimer(page) {
   };
   return async (script) => {
     const begin = await cpuMs();
-    await page.evaluate(`${script}; new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)))`);
+    await page.evaluate(`${script}; (${nextPaint})()`);
     return (await cpuMs()) - begin;
   };
 }

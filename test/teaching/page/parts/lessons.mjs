@@ -1,6 +1,6 @@
 // Works through the whole course with a wrong answer in each lesson, and through one lesson by keyboard alone.
 import { findOverlaps } from "../overlaps.mjs";
-import { load, phone, readFocus, readLeaders, readMarks, readScene } from "../session.mjs";
+import { load, nextPaint, phone, readFocus, readLeaders, readMarks, readScene } from "../session.mjs";
 
 /** The letters of each lesson's right answers, as `learn` prints them. */
 const answerKey = "cba ab aab baab acb ca ab bcab abb cab baacb babab bacc ab ba ba".split(" ");
@@ -90,6 +90,7 @@ async function checkArrowLegend(session, page) {
   session.checkEqual(await readArrows(), { isDrawn: false, isExplained: false }, "the arrow on a laptop");
   await page.setViewportSize(phone);
   await page.click("button[data-panel=table]");
+  await page.evaluate(nextPaint);
   session.checkEqual(await readArrows(), { isDrawn: true, isExplained: true }, "the arrow on a phone");
 }
 
@@ -164,6 +165,7 @@ async function checkKeyboard(session) {
 
 async function press(page, ...keys) {
   for (const key of keys) await page.keyboard.press(key);
+  await page.evaluate(nextPaint);
 }
 
 /** Runs in the browser, and returns what is visible without scrolling. */

@@ -1,6 +1,6 @@
 // Checks that a phone shows either the whole cluster or the table with its current row, without scrolling.
 import { findOverlaps } from "../overlaps.mjs";
-import { load, phone, readScene } from "../session.mjs";
+import { load, nextPaint, phone, readScene } from "../session.mjs";
 
 const landscape = { width: phone.height, height: phone.width };
 
@@ -17,6 +17,7 @@ export async function run(session) {
       ]) {
         await page.click(`.switch [data-panel="${panel}"]`);
         for (let scene = 1; scene <= scenes; scene++, count++) {
+          await page.evaluate(nextPaint);
           const problems = [...(await page.evaluate(findHiddenParts, panel)), ...(await page.evaluate(findOverlaps))];
           const { position } = await readScene(page);
           session.checkEqual(problems, [], `the ${panel} of ${name}, scene ${position}, at ${viewport.width} px`);

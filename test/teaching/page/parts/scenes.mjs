@@ -1,11 +1,13 @@
 // Plays every built-in scenario forwards at desktop size and backwards at phone size, and checks each scene.
 import { expectedStateAt } from "../expected-states.mjs";
 import { findOverlaps } from "../overlaps.mjs";
-import { desktop, load, parseTrace, phone, recording, scenarios, zkElect } from "../session.mjs";
+import { desktop, load, nextPaint, parseTrace, phone, recording, scenarios, zkElect } from "../session.mjs";
 
 export async function run(session) {
   const [wide, narrow] = [await session.newPage({ viewport: desktop }), await session.newPage({ viewport: phone })];
-  for (const page of [wide, narrow]) await page.addInitScript(`globalThis.findOverlaps = ${findOverlaps}`);
+  for (const page of [wide, narrow]) {
+    await page.addInitScript(`globalThis.findOverlaps = ${findOverlaps}; globalThis.nextPaint = ${nextPaint}`);
+  }
   const zxids = ["--zxid", "11922108", "--leader", "8", "--write", "1"];
   const split = ["--servers", "9", "--leader", "9", "--partition", "1,2,3,9/4,5,6,7,8", "--heal"];
   const runs = [
@@ -53,7 +55,7 @@ function collectScenes(page, key) {
         overlaps: globalThis.findOverlaps(),
       });
       dispatchEvent(new KeyboardEvent("keydown", { key }));
-      await new Promise((resolve) => setTimeout(resolve));
+      await globalThis.nextPaint();
     }
     return scenes;
   }, key);
