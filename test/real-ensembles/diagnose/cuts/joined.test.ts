@@ -89,3 +89,16 @@ test("a failed start without an id, which belongs to the only known server, is n
   const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   expect(JSON.parse(out).looked.servers).toEqual([3]);
 });
+
+test("a start without an id, which fails only after --until, is no further server", async () => {
+  const failedStart = [
+    "2027-01-04 02:09:00,000 [myid:] - INFO  [main:o.a.z.s.q.QuorumPeerConfig@177] - Reading configuration from: /conf/zoo.cfg",
+    "2027-01-04 02:10:00,000 [myid:] - ERROR [main:o.a.z.s.q.QuorumPeerMain@99] - Invalid config, exiting abnormally",
+  ];
+  const files = {
+    "zookeeper-root-server-host.out": `${failedStart.join("\n")}\n`,
+    "zookeeper-zk-server-host.out": filesOf(logsAt("idle", "idle"))["zk3.log"] ?? "",
+  };
+  const { out } = await run(["diagnose", ...Object.keys(files), "--until", "2027-01-04 02:09:30", "--json"], { files });
+  expect(JSON.parse(out).looked.servers).toEqual([3]);
+});
