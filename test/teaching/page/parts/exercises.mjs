@@ -1,5 +1,15 @@
 // Solves one exercise by mouse and one by keyboard, and shows every solution on a phone.
-import { clickAction, clickServer, desktop, load, phone, readFocus, readLeaders, readScene } from "../session.mjs";
+import {
+  clickAction,
+  clickServer,
+  desktop,
+  load,
+  nextPaint,
+  phone,
+  readFocus,
+  readLeaders,
+  readScene,
+} from "../session.mjs";
 
 const places = "1.3 2.2 3.2 4.1 4.3 5.2 6.2 7.1 9.1 10.2 10.3 16.2".split(" ");
 
@@ -115,6 +125,7 @@ async function checkSolutions(session) {
   for (const place of places) {
     await load(page, urlOf(session, place));
     await clickAction(page, "solution");
+    await page.evaluate(nextPaint);
     const { caption } = await readScene(page);
     session.check(caption.startsWith("That is a solution."), `the solution of ${place} ends with "${caption}"`);
     const size = await page.$eval("html", (html) => ({ width: html.scrollWidth, height: html.scrollHeight }));

@@ -12,6 +12,7 @@ export async function run(session) {
   let screens = 0;
   for (const [index, letters] of answerKey.entries()) {
     await page.waitForSelector(`h1:has-text("Lesson ${index + 1} of 16")`);
+    await page.evaluate(nextPaint);
     screens += await takeLesson(session, page, index + 1, letters);
   }
   session.checkEqual(await readFocus(page), "What to try next", "the focus after the last lesson");
