@@ -76,29 +76,33 @@ test("a tail with nothing but stack frames gives no all-clear", async () => {
   expect(await askFiles("diagnose", logs)).toMatchObject({ code: 4, isAllClear: false });
 });
 
-test("a failed start without an id, which belongs to the only known server, is no further server", async () => {
-  const header = "2027-01-01 10:00:00,000 [myid:] -";
-  const failedStart = [
-    `${header} INFO  [main:o.a.z.s.q.QuorumPeerConfig@177] - Reading configuration from: /conf/zoo.cfg`,
-    `${header} ERROR [main:o.a.z.s.q.QuorumPeerMain@99] - Invalid config, exiting abnormally`,
-  ];
-  const files = {
-    "zookeeper-root-server-host.out": `${failedStart.join("\n")}\n`,
-    "zookeeper-zk-server-host.out": filesOf(logsAt("idle", "idle"))["zk3.log"] ?? "",
-  };
-  const { out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
-  expect(JSON.parse(out).looked.servers).toEqual([3]);
-});
+describe("a failed start without an id, next to the log of S3", () => {
+  const withFailedStart = (logs: Logs, began: string, failed = began) => ({
+    "zookeeper-root-server-host.out": [
+      `${began},000 [myid:] - INFO  [main:o.a.z.s.q.QuorumPeerConfig@177] - Reading configuration from: /conf/zoo.cfg\n`,
+      `${failed},000 [myid:] - ERROR [main:o.a.z.s.q.QuorumPeerMain@99] - Invalid config, exiting abnormally\n`,
+    ].join(""),
+    "zookeeper-zk-server-host.out": filesOf(logs)["zk3.log"] ?? "",
+  });
+  const diagnose = (files: Record<string, string>, ...flags: string[]) =>
+    run(["diagnose", ...Object.keys(files), ...flags], { files });
+  const idle = logsAt("idle", "idle");
 
-test("a start without an id, which fails only after --until, is no further server", async () => {
-  const failedStart = [
-    "2027-01-04 02:09:00,000 [myid:] - INFO  [main:o.a.z.s.q.QuorumPeerConfig@177] - Reading configuration from: /conf/zoo.cfg",
-    "2027-01-04 02:10:00,000 [myid:] - ERROR [main:o.a.z.s.q.QuorumPeerMain@99] - Invalid config, exiting abnormally",
-  ];
-  const files = {
-    "zookeeper-root-server-host.out": `${failedStart.join("\n")}\n`,
-    "zookeeper-zk-server-host.out": filesOf(logsAt("idle", "idle"))["zk3.log"] ?? "",
-  };
-  const { out } = await run(["diagnose", ...Object.keys(files), "--until", "2027-01-04 02:09:30", "--json"], { files });
-  expect(JSON.parse(out).looked.servers).toEqual([3]);
+  test("is no further server", async () => {
+    const { out } = await diagnose(withFailedStart(idle, "2027-01-01 10:00:00"), "--json");
+    expect(JSON.parse(out).looked.servers).toEqual([3]);
+  });
+
+  test("is no further server if it fails only after --until", async () => {
+    const files = withFailedStart(idle, "2027-01-04 02:09:00", "2027-01-04 02:10:00");
+    const { out } = await diagnose(files, "--until", "2027-01-04 02:09:30", "--json");
+    expect(JSON.parse(out).looked.servers).toEqual([3]);
+  });
+
+  test("leaves S3 the leader only if the tail of S3 is newer", async () => {
+    const leaderAfter = async (failed: string) =>
+      summarize(await diagnose(withFailedStart(tails(idle, 20), failed))).leader;
+    expect(await leaderAfter("2027-01-01 10:00:00")).toBe("3");
+    expect(await leaderAfter("2027-01-04 02:20:00")).toBeUndefined();
+  });
 });
