@@ -21,7 +21,6 @@ export const exitErrorPatterns: readonly Pattern[] = [
       "Exception thrown by the agent",
       "JMX connector server communication error",
       'Exception in thread "main" ',
-
       "Unrecognized VM option",
       "Unrecognized option: ",
       "Invalid maximum heap size",
@@ -61,7 +60,6 @@ export const exitErrorPatterns: readonly Pattern[] = [
       "Error executing '",
       "] FAILED !",
       "Could not find my address: ",
-
       ": exec format error",
       "exec user process",
       ": no such file or directory",
@@ -72,7 +70,6 @@ export const exitErrorPatterns: readonly Pattern[] = [
       "name and ordinal of Pod",
       "already in use by container",
       "Thus exiting.",
-
       "start operation timed out",
       ": Syntax error: ",
       "syntax error near unexpected",

@@ -8,7 +8,6 @@ const numerals: readonly (readonly string[])[] = [
   ["four", "四"],
   ["five", "五"],
   ["six", "六"],
-
   ["seven", "七"],
   ["eight", "八"],
   ["nine", "九"],
