@@ -18,7 +18,7 @@ import {
 /** Null selects the latest elections. */
 export type ElectionFilter = {
   (election: ElectionSummary): boolean;
-  /** The selection stops before the logs do. */
+  /** The selection has an end of its own, so later lines may lie outside it. */
   readonly hasEnd?: boolean;
 } | null;
 
