@@ -119,7 +119,7 @@ describe.each([...userPages, "docs/findings.md", ...contributorPages])("%s", (na
   });
 
   test("names no release of zk-elect, because history belongs in the changelog", () => {
-    const releases = readPage("CHANGELOG.md").match(/(?<=^## )[\d.]+/gm) ?? [];
+    const releases = readPage("CHANGELOG.md").match(/(?<=^(?:##|\|) )\d+\.\d+\.\d+/gm) ?? [];
     const named = text.match(/(?<![\d.])\d+\.\d+\.\d+(?!\.?\d)/g) ?? [];
     expect(named.filter((number) => releases.some((release) => release === number))).toEqual([]);
   });
