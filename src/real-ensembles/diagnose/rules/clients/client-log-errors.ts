@@ -9,11 +9,7 @@ import { isLoopbackAddress } from "../../parse/addresses.ts";
 
 export const clientLogRule: Rule<"client-log"> = {
   kind: "client-log",
-  summary:
-    "The log of a client, such as Kafka, shows a problem with ZooKeeper. The finding is an error if the log shows " +
-    "the cause, such as a host name that does not resolve, a denied login, or too small a `jute.maxbuffer`. It is a " +
-    "warning if a server's log shows that the client's session expired. If the log shows only that no server " +
-    "answers, the finding is a note, and `diagnose` asks for the servers' logs.",
+  summary: "The log of a client, such as Kafka, shows a problem with ZooKeeper.",
   severities: ["error", "warning", "note"],
   needs: ["client logs"],
   basis: "observed",

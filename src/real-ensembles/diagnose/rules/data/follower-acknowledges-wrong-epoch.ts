@@ -4,9 +4,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const otherEpochRule: Rule<"other-epoch"> = {
   kind: "other-epoch",
-  summary:
-    "A follower sends its leader an acknowledgement for the wrong epoch. The finding is a note if this happened " +
-    "once, and otherwise an error.",
+  summary: "A follower sends its leader an acknowledgement for the wrong epoch.",
   severities: ["error", "note"],
   needs: ["server logs"],
   basis: "observed",

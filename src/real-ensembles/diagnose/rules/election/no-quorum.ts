@@ -15,9 +15,7 @@ import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const noQuorumRule: Rule<"no-quorum"> = {
   kind: "no-quorum",
-  summary:
-    "Servers keep looking for a leader, but cannot elect one. The report says which servers are missing from the " +
-    "election, and why.",
+  summary: "Servers keep looking for a leader, but cannot elect one.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -8,8 +8,7 @@ export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",
   summary:
     "The ensemble has a leader, but one server does not join that leader. The server keeps looking for a leader, " +
-    "lists only servers that were removed, or believes that it is the leader itself. The report gives the reason if " +
-    "the logged votes show one.",
+    "lists only servers that were removed, or believes that it is the leader itself.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,8 +10,7 @@ export const mishapRule: Rule<"mishap"> = {
   kind: "mishap",
   summary:
     "A server logged an error, but kept running. Examples are a failed purge of old files, a damaged snapshot, a " +
-    "missing SASL login, an exceeded quota and a slow synchronization. The finding is usually a warning. Minor " +
-    "cases, such as an exceeded soft quota, are notes.",
+    "missing SASL login, an exceeded quota and a slow synchronization.",
   severities: ["warning", "note"],
   needs: ["server logs", "host output"],
   basis: ({ what }) => (what === "answer-misread" ? "inferred" : "observed"),

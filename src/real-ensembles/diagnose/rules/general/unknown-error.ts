@@ -24,10 +24,8 @@ type UnknownError = FindingOf<"unknown-error">;
 export const unknownErrorRule: Rule<"unknown-error"> = {
   kind: "unknown-error",
   summary:
-    "A server logged an error that no other kind on this page covers. The report quotes the innermost exception. " +
-    "`diagnose` reports such an error if it finds no other problem, or if the exception keeps repeating during " +
-    "elections or synchronization. The finding is usually a warning. It can be a note if the error affects only one " +
-    "client's request, or if the log ends during startup.",
+    "A server logged an error that no other kind on this page covers. `diagnose` reports such an error if it finds " +
+    "no other problem, or if the exception keeps repeating during elections or synchronization.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,7 +10,7 @@ export const badGreetingRule: Rule<"bad-greeting"> = {
   kind: "bad-greeting",
   summary:
     "A connection to a server's election port begins with bytes that the server does not understand, such as HTTP, " +
-    "TLS or SSH. The finding is an error if any server is still looking for a leader, and otherwise a warning.",
+    "TLS or SSH.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

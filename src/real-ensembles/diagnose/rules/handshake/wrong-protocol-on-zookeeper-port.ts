@@ -8,7 +8,7 @@ export const otherProtocolRule: Rule<"other-protocol"> = {
   kind: "other-protocol",
   summary:
     "A program connects to the client port or the quorum port with the wrong protocol, such as HTTP, TLS or the " +
-    "Kafka protocol. The finding is usually a warning. A single packet of unrecognized text is a note.",
+    "Kafka protocol.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

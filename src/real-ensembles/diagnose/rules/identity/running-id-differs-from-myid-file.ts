@@ -16,8 +16,7 @@ export const idNotReadRule: Rule<"id-not-read"> = {
   kind: "id-not-read",
   summary:
     "A server runs with an id that differs from the id in its myid file. Either the server has not been restarted " +
-    "since the file changed, or the server reads a different myid file. The finding is usually an error. It is a " +
-    "note if the server serves clients anyway, or if the input does not show why the ids differ.",
+    "since the file changed, or the server reads a different myid file.",
   severities: ["error", "note"],
   needs: ["server logs", "myid"],
   basis: "observed",

@@ -8,8 +8,7 @@ export const noVoteRule: Rule<"no-vote"> = {
   kind: "no-vote",
   summary:
     "A server follows a leader, but is not in the leader's server list, and so has no vote. The server was removed, " +
-    "or has not been added yet. The finding is a warning if the server list is static, and a note if the ensemble " +
-    "uses dynamic reconfiguration.",
+    "or has not been added yet.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

@@ -11,8 +11,7 @@ export const oldListRule: Rule<"old-list"> = {
   kind: "old-list",
   summary:
     "A server keeps connecting to servers that no zoo.cfg lists any more. Either the server was not restarted after " +
-    "the list changed, or it received the old list from another server (ZOOKEEPER-3829). The finding is a warning " +
-    "if the ensemble has a leader, and otherwise an error.",
+    "the list changed, or it received the old list from another server (ZOOKEEPER-3829).",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: "observed",

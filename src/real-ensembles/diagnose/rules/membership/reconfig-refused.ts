@@ -8,8 +8,7 @@ export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   kind: "reconfig-refused",
   summary:
     "A server refused a `reconfig` request. For example, reconfiguration is disabled, the client lacks permission, " +
-    "or the new set of servers would have no quorum. The finding is an error if a pod exits because its request to " +
-    "join was refused, and otherwise a warning.",
+    "or the new set of servers would have no quorum.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,9 +10,7 @@ import { type Evidence, type FindingOf, isAmong, peersOf } from "../../model/fin
 
 export const firewalledRule: Rule<"firewalled"> = {
   kind: "firewalled",
-  summary:
-    "A host's firewall is on, and does not allow the quorum port or the election port. The finding is an error if " +
-    "the input shows blocked connections or a server that is not serving, and otherwise a warning.",
+  summary: "A host's firewall is on, and does not allow the quorum port or the election port.",
   severities: ["error", "warning"],
   needs: ["host output"],
   // Unless its rules show a closed port, blaming the firewall is a guess.

@@ -5,9 +5,7 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const partitionRule: Rule<"partition"> = {
   kind: "partition",
-  summary:
-    "The network split the servers into two groups that cannot reach each other. The finding is an error if neither " +
-    "group has a quorum, and there is no leader. Otherwise it can be a warning.",
+  summary: "The network split the servers into two groups that cannot reach each other.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "inferred",

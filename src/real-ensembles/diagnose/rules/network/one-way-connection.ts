@@ -22,10 +22,7 @@ import {
 
 export const oneWayRule: Rule<"one-way"> = {
   kind: "one-way",
-  summary:
-    "A server receives no votes from another server, although that other server is running. The finding is usually " +
-    "an error. It is a warning if the servers have since found a leader, but nothing shows that the missing votes " +
-    "arrive again.",
+  summary: "A server receives no votes from another server, although that other server is running.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "inferred",

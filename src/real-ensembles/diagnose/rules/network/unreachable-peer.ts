@@ -17,8 +17,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   kind: "unreachable",
   summary:
     "A server cannot connect to the election port of another server. That other server is down, or the port is " +
-    "blocked. The finding is usually an error if the unreachable server is running or is needed for a quorum, and " +
-    "otherwise a warning. A brief timeout is a note.",
+    "blocked.",
   severities: ["error", "warning", "note"],
   needs: ["server logs"],
   rank: "link",

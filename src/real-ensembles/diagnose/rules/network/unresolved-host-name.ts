@@ -6,9 +6,7 @@ import { type Finding, includesAll, sidsAndPeers } from "../../model/finding.ts"
 
 export const unresolvedRule: Rule<"unresolved"> = {
   kind: "unresolved",
-  summary:
-    "A server cannot resolve the host name of another server. The finding is usually an error. A brief failure is a " +
-    "note.",
+  summary: "A server cannot resolve the host name of another server.",
   severities: ["error", "note"],
   needs: ["server logs"],
   basis: "observed",

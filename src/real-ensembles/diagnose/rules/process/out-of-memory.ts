@@ -7,9 +7,7 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const outOfMemoryRule: Rule<"out-of-memory"> = {
   kind: "out-of-memory",
-  summary:
-    "A server ran out of memory or threads. The finding is an error, and becomes a warning once the server has " +
-    "recovered.",
+  summary: "A server ran out of memory or threads.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

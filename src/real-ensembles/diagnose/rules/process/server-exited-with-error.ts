@@ -7,10 +7,7 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const endedRule: Rule<"ended"> = {
   kind: "ended",
-  summary:
-    "A server or one of its threads stopped, for a reason that no other kind on this page covers. The report quotes " +
-    "the last error and its cause. The finding is usually an error. It can be a warning if the server has recovered " +
-    "since.",
+  summary: "A server or one of its threads stopped, for a reason that no other kind on this page covers.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -17,10 +17,8 @@ export const killedRule: Rule<"killed"> = {
   kind: "killed",
   summary:
     "Kubernetes, Docker, systemd or the kernel killed a server, or Java crashed. Typical causes are too little " +
-    "memory and a failed liveness probe. This kind also covers a pod that keeps restarting (`CrashLoopBackOff`), " +
-    "and a pod that never ran, for example because its image cannot be pulled. The finding is usually an error. It " +
-    "can be a warning if the server is running again, and is a note if an image for another CPU merely runs under " +
-    "emulation.",
+    "memory and a failed liveness probe. This kind also covers a pod that keeps restarting (`CrashLoopBackOff`), and " +
+    "a pod that never ran, for example because its image cannot be pulled.",
   severities: ["error", "warning", "note"],
   needs: ["host output", "containers"],
   basis: "observed",

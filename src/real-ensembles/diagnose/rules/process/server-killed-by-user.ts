@@ -5,9 +5,8 @@ import { determineLeadership } from "../../facts/leadership.ts";
 export const killedByHandRule: Rule<"killed-by-hand"> = {
   kind: "killed-by-hand",
   summary:
-    "A pasted terminal session shows that someone killed a server, for example to free a port, and did not start " +
-    "the server again. The finding is a warning if the input shows that the ensemble has a leader, and otherwise an " +
-    "error.",
+    "A pasted terminal session shows that someone killed a server, for example to free a port, and did not start the " +
+    "server again.",
   severities: ["error", "warning"],
   needs: ["host output"],
   basis: "observed",

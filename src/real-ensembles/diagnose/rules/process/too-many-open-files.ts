@@ -4,9 +4,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const openFilesRule: Rule<"open-files"> = {
   kind: "open-files",
-  summary:
-    "A server has reached its limit of open files, so it cannot open any more files or connections. The finding is " +
-    "an error, and becomes a warning once the server has been restarted and serves clients again.",
+  summary: "A server has reached its limit of open files, so it cannot open any more files or connections.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -10,8 +10,7 @@ export const followerSilentRule: Rule<"follower-silent"> = {
   kind: "follower-silent",
   summary:
     "A leader stopped hearing from a follower, but kept its quorum. The follower was paused, lost its network " +
-    "connection, or did not acknowledge writes. The finding is usually a warning. It is an error if the follower " +
-    "timed out while it was still synchronizing with the leader.",
+    "connection, or did not acknowledge writes.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,10 +9,7 @@ import type { RefusedProblem } from "../../model/finding-types/settings.ts";
 
 export const refusedSettingRule: Rule<"refused-setting"> = {
   kind: "refused-setting",
-  summary:
-    "ZooKeeper rejects a value or a combination of settings in zoo.cfg. The finding is usually an error. It is a " +
-    "warning if the file might still be valid: with an older ZooKeeper, with a JVM option, or with a line that your " +
-    "copy leaves out.",
+  summary: "ZooKeeper rejects a value or a combination of settings in zoo.cfg.",
   severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -6,8 +6,7 @@ export const misreadValueRule: Rule<"misread-value"> = {
   kind: "misread-value",
   summary:
     "ZooKeeper does not read a value in zoo.cfg as it was meant. For example, the value has a trailing comment, " +
-    "quotes, a unit or extra whitespace. The finding is usually an error. It is a warning if a version before 3.7 " +
-    "just reads an invalid boolean as false.",
+    "quotes, a unit or extra whitespace.",
   severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

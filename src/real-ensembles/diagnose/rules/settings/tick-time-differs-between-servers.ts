@@ -6,9 +6,7 @@ import { includesAll } from "../../model/finding.ts";
 
 export const ticksDifferRule: Rule<"ticks-differ"> = {
   kind: "ticks-differ",
-  summary:
-    "The servers have different values of `tickTime`. The finding is an error if the difference is so large that a " +
-    "follower would time out between two pings from the leader. Otherwise it is a note.",
+  summary: "The servers have different values of `tickTime`.",
   severities: ["error", "note"],
   tags: ["difference"],
   needs: ["zoo.cfg"],

@@ -6,8 +6,7 @@ export const lineEndsRule: Rule<"line-ends"> = {
   kind: "line-ends",
   summary:
     "A configuration file has Windows line endings (CRLF). `zkServer.sh` treats the carriage return as part of each " +
-    "value. The finding is a note if the ensemble has a leader and the input shows no harm, and otherwise a " +
-    "warning.",
+    "value.",
   severities: ["warning", "note"],
   needs: ["zoo.cfg", "host output"],
   basis: "observed",

@@ -25,8 +25,7 @@ export const cannotBindRule: Rule<"cannot-bind"> = {
   summary:
     "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use, the server's " +
     "user may not open the port, the address belongs to another host, or the server's own host name does not " +
-    "resolve. The finding is usually an error. It can be a warning if the server is running anyway, as when someone " +
-    "starts it a second time.",
+    "resolve.",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ presumed }) => (presumed ? "inferred" : "observed"),

@@ -9,9 +9,7 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const keyStoreRule: Rule<"key-store"> = {
   kind: "key-store",
-  summary:
-    "A server cannot use its TLS key store or trust store. The finding is an error, and becomes a warning once the " +
-    "server has recovered.",
+  summary: "A server cannot use its TLS key store or trust store.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

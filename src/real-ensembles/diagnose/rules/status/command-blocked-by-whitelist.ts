@@ -11,10 +11,7 @@ import type { FindingOf, Severity } from "../../model/finding.ts";
 
 export const commandBlockedRule: Rule<"command-blocked"> = {
   kind: "command-blocked",
-  summary:
-    "A server refuses a four-letter command, such as `ruok`, that is not in `4lw.commands.whitelist`. The finding " +
-    "is an error if a liveness probe uses the command, so that the server gets restarted. Otherwise it is a note if " +
-    "the ensemble has a leader or only status output shows the refusal, and a warning in the remaining cases.",
+  summary: "A server refuses a four-letter command, such as `ruok`, that is not in `4lw.commands.whitelist`.",
   severities: ["error", "warning", "note"],
   needs: ["server logs", "status output"],
   basis: "observed",

@@ -8,10 +8,7 @@ import type { Finding } from "../../model/finding.ts";
 
 export const noAnswerRule: Rule<"no-answer"> = {
   kind: "no-answer",
-  summary:
-    "A status command gets no answer from a server's client port. The finding is usually a warning. It is an error " +
-    "if the connections time out or have no route, or if the remaining servers are too few for a quorum and are not " +
-    "serving.",
+  summary: "A status command gets no answer from a server's client port.",
   severities: ["error", "warning"],
   needs: ["status output"],
   basis: "observed",

@@ -7,8 +7,7 @@ export const dataCaveatRule: Rule<"data-caveat"> = {
   kind: "data-caveat",
   summary:
     "A server can load its data, but with a limitation. The server skips a snapshot or part of a transaction log, " +
-    "has no transaction log, or needs a certain version or setting. The finding is a warning if the server skips " +
-    "part of a transaction log, and otherwise a note.",
+    "has no transaction log, or needs a certain version or setting.",
   severities: ["warning", "note"],
   needs: ["data files"],
   basis: "observed",

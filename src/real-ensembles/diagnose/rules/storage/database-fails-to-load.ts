@@ -13,9 +13,7 @@ import { mayHaveDefect } from "../../model/releases.ts";
 
 export const databaseRule: Rule<"database"> = {
   kind: "database",
-  summary:
-    "A server cannot load its data, or its epoch files (`currentEpoch` and `acceptedEpoch`) are inconsistent. The " +
-    "finding is usually an error.",
+  summary: "A server cannot load its data, or its epoch files (`currentEpoch` and `acceptedEpoch`) are inconsistent.",
   severities: ["error", "warning", "note"],
   needs: ["server logs", "data files"],
   basis: ({ assumesLayout }) => (assumesLayout ? "inferred" : "observed"),

@@ -5,9 +5,7 @@ import { isHostServing, serversOnHost, unidentifiedHosts } from "../../facts/hos
 
 export const diskFullRule: Rule<"disk-full"> = {
   kind: "disk-full",
-  summary:
-    "The output of `df` shows a full disk. The finding is a warning if the server on that host still serves " +
-    "clients, and otherwise an error.",
+  summary: "The output of `df` shows a full disk.",
   severities: ["error", "warning"],
   needs: ["host output"],
   basis: "observed",

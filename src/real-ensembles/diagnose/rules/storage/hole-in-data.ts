@@ -7,9 +7,7 @@ import type { FindingOf } from "../../model/finding.ts";
 
 export const dataHoleRule: Rule<"data-hole"> = {
   kind: "data-hole",
-  summary:
-    "A server can start, but some writes are in neither its snapshot nor its transaction logs. The finding is an " +
-    "error if writes are certainly missing, and a warning if they only may be missing.",
+  summary: "A server can start, but some writes are in neither its snapshot nor its transaction logs.",
   severities: ["error", "warning"],
   needs: ["data files"],
   basis: ({ severity }) => (severity === "error" ? "observed" : "inferred"),

@@ -17,8 +17,7 @@ export const newestDataRule: Rule<"newest-data"> = {
   kind: "newest-data",
   summary:
     "The input has the data directories of several servers, and this finding says which directory has the newest " +
-    "data. Directories in which writes are missing do not count. The finding is usually a note. It is a warning if " +
-    "writes would be lost in whichever order you start the servers.",
+    "data. Directories in which writes are missing do not count.",
   severities: ["warning", "note"],
   needs: ["data files"],
   basis: "observed",

@@ -7,9 +7,7 @@ import { msOf } from "../../model/occurrence.ts";
 
 export const standstillRule: Rule<"standstill"> = {
   kind: "standstill",
-  summary:
-    "A server took a minute or more to read or write its data, or to shut down. The finding is an error for a slow " +
-    "shutdown, and a warning for slow reading or writing alone.",
+  summary: "A server took a minute or more to read or write its data, or to shut down.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   tags: ["blocks-leading"],
