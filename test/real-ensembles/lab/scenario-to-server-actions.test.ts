@@ -163,7 +163,7 @@ slowTest("the lab accepts every plan in docs/resize.md, and says if real zxids c
   for (const [, name = "", yaml = ""] of page.matchAll(/^```yaml\n# (\S+)\n(.*?)^```/gms)) {
     changed[name] = (await plan(parse(yaml))).zxidsChangeResult;
   }
-  expect(changed).toEqual({ "plan.yaml": true, "empty-disk.yaml": false, "new-id.yaml": false });
+  expect(changed).toEqual({ "plan.yaml": true, "new-id.yaml": false });
 });
 
 /** Returns the lines that the lab prints if the real servers behave as in `real`. */
