@@ -9,9 +9,7 @@ import { ofKind } from "../../model/finding.ts";
 
 export const clientCutOffRule: Rule<"client-cut-off"> = {
   kind: "client-cut-off",
-  summary:
-    "A client cannot connect, although the servers are healthy. The client uses the wrong port, or something blocks " +
-    "its connections.",
+  summary: "A client cannot connect, although the servers are healthy.",
   severities: ["error"],
   needs: ["client logs"],
   basis: "inferred",

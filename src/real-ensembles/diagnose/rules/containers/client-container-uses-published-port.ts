@@ -5,8 +5,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 export const hostPortRule: Rule<"host-port"> = {
   kind: "host-port",
   summary:
-    "In a Compose file, a client connects to a ZooKeeper container at the port that is published on the Docker " +
-    "host. Between containers, only the container's own port works.",
+    "In a Compose file, a client connects to a ZooKeeper container at the port that is published on the Docker host.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

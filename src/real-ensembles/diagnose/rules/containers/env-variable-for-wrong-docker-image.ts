@@ -5,10 +5,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const ignoredVariableRule: Rule<"ignored-variable"> = {
   kind: "ignored-variable",
-  summary:
-    "A Compose file or a `docker run` command sets an environment variable that the image does not read. For " +
-    "example, Bitnami's image ignores `ZOO_MY_ID` and reads `ZOO_SERVER_ID`. An image that expects all servers in " +
-    "one variable ignores `ZOOKEEPER_SERVER_1`.",
+  summary: "A Compose file or a `docker run` command sets an environment variable that the image does not read.",
   severities: ["error"],
   needs: ["containers"],
   basis: "observed",

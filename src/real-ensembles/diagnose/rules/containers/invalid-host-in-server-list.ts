@@ -10,8 +10,7 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",
   summary:
     "A server line has a host at which the other servers cannot reach that server, such as 0.0.0.0 for a different " +
-    "machine. With Compose or `docker run`, the host name may belong to no container, or to a container on another " +
-    "network. The host may also be `localhost`, which in each container means that container itself.",
+    "machine.",
   severities: ["error"],
   needs: ["zoo.cfg", "containers"],
   basis: "observed",

@@ -10,8 +10,8 @@ import type { FindingOf } from "../../model/finding.ts";
 export const noServerListRule: Rule<"no-server-list"> = {
   kind: "no-server-list",
   summary:
-    "Several containers seem meant to form an ensemble, but have no server list. The containers can come from " +
-    "Compose, `docker run` or Kubernetes, and can be replicas of one service. A list of one server for several pods counts as none.",
+    "Several containers seem meant to form an ensemble, but have no server list. A list of one server for several " +
+    "pods counts as none.",
   severities: ["error"],
   needs: ["containers"],
   basis: "inferred",

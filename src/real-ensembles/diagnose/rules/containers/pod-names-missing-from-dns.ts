@@ -4,9 +4,7 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const podsUnnamedRule: Rule<"pods-unnamed"> = {
   kind: "pods-unnamed",
-  summary:
-    "The pod names in the server lines do not exist in DNS. The Kubernetes Service selects other pods, or the " +
-    "server lines name the wrong Service. A Service that is not headless gets a warning, because the names may resolve.",
+  summary: "The pod names in the server lines do not exist in DNS.",
   severities: ["error", "warning"],
   needs: ["containers"],
   basis: "observed",

@@ -6,9 +6,7 @@ import { isAmong } from "../../model/finding.ts";
 
 export const leftOutRule: Rule<"left-out"> = {
   kind: "left-out",
-  summary:
-    "The ensemble has a leader, but one server does not join that leader. The server keeps looking for a leader, " +
-    "lists only servers that were removed, or believes that it is the leader itself.",
+  summary: "The ensemble has a leader, but one server does not join that leader.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,9 +9,7 @@ import { exceptionMessageOf } from "../../parse/java-errors.ts";
 
 export const saslRefusedRule: Rule<"sasl-refused"> = {
   kind: "sasl-refused",
-  summary:
-    "A server that requires SASL rejects another server. The rejected server does not authenticate, has a ticket or " +
-    "password that is not accepted, or has a Kerberos principal whose host is in no server line.",
+  summary: "A server that requires SASL rejects another server.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -13,9 +13,7 @@ import { classifyTlsError, isCutHandshake, parseValidityDate } from "../../parse
 
 export const tlsRule: Rule<"tls"> = {
   kind: "tls",
-  summary:
-    "TLS between servers fails. For example, a certificate has expired, is for another host name or is not trusted, " +
-    "or one side does not use TLS.",
+  summary: "TLS between servers fails.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

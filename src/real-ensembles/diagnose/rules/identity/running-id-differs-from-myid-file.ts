@@ -14,9 +14,7 @@ import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const idNotReadRule: Rule<"id-not-read"> = {
   kind: "id-not-read",
-  summary:
-    "A server runs with an id that differs from the id in its myid file. Either the server has not been restarted " +
-    "since the file changed, or the server reads a different myid file.",
+  summary: "A server runs with an id that differs from the id in its myid file.",
   severities: ["error", "note"],
   needs: ["server logs", "myid"],
   basis: "observed",

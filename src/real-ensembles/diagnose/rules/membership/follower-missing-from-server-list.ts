@@ -6,9 +6,7 @@ import { evidenceOf } from "../../model/occurrence.ts";
 
 export const noVoteRule: Rule<"no-vote"> = {
   kind: "no-vote",
-  summary:
-    "A server follows a leader, but is not in the leader's server list, and so has no vote. The server was removed, " +
-    "or has not been added yet.",
+  summary: "A server follows a leader, but is not in the leader's server list, and so has no vote.",
   severities: ["warning", "note"],
   needs: ["server logs"],
   basis: "observed",

@@ -6,9 +6,7 @@ import { reconfigRefusals } from "../../model/finding-types/membership.ts";
 
 export const reconfigRefusedRule: Rule<"reconfig-refused"> = {
   kind: "reconfig-refused",
-  summary:
-    "A server refused a `reconfig` request. For example, reconfiguration is disabled, the client lacks permission, " +
-    "or the new set of servers would have no quorum.",
+  summary: "A server refused a `reconfig` request.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

@@ -9,9 +9,7 @@ import { resolvedIpv4Address } from "../../parse/addresses.ts";
 
 export const otherAddressRule: Rule<"other-address"> = {
   kind: "other-address",
-  summary:
-    "Other servers use the wrong IP address for a host. For example, their `/etc/hosts` has an address that the " +
-    "host does not have.",
+  summary: "Other servers use the wrong IP address for a host.",
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",

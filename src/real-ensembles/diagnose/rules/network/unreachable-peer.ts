@@ -15,9 +15,7 @@ import { mayBeRefused } from "../../parse/java-errors.ts";
 
 export const unreachableRule: Rule<"unreachable"> = {
   kind: "unreachable",
-  summary:
-    "A server cannot connect to the election port of another server. That other server is down, or the port is " +
-    "blocked.",
+  summary: "A server cannot connect to the election port of another server.",
   severities: ["error", "warning", "note"],
   needs: ["server logs"],
   rank: "link",

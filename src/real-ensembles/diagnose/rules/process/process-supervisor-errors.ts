@@ -6,9 +6,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const supervisedRule: Rule<"supervised"> = {
   kind: "supervised",
-  summary:
-    "The log of a program that manages the servers, such as Exhibitor or Monit, shows a problem. The program " +
-    "stopped too many servers at once, does not know its own host name, or reports that a server is down.",
+  summary: "The log of a program that manages the servers, such as Exhibitor or Monit, shows a problem.",
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",

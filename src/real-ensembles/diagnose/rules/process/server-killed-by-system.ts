@@ -16,9 +16,9 @@ import type { QuorumState } from "../../model/quorum-state.ts";
 export const killedRule: Rule<"killed"> = {
   kind: "killed",
   summary:
-    "Kubernetes, Docker, systemd or the kernel killed a server, or Java crashed. Typical causes are too little " +
-    "memory and a failed liveness probe. This kind also covers a pod that keeps restarting (`CrashLoopBackOff`), and " +
-    "a pod that never ran, for example because its image cannot be pulled.",
+    "Kubernetes, Docker, systemd or the kernel killed a server, or Java crashed. This kind also covers a pod that " +
+    "keeps restarting (`CrashLoopBackOff`), and a pod that never ran, for example because its image cannot be " +
+    "pulled.",
   severities: ["error", "warning", "note"],
   needs: ["host output", "containers"],
   basis: "observed",

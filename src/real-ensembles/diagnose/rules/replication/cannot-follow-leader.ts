@@ -21,10 +21,7 @@ import { classifyDiskError, classifyFollowError, exceptionMessageOf, leaderHostO
 
 export const cannotFollowRule: Rule<"cannot-follow"> = {
   kind: "cannot-follow",
-  summary:
-    "A server cannot follow the elected leader. Typical causes are a blocked quorum port, a host name that resolves " +
-    "differently on different hosts, and a large snapshot. The leader may also have a lower epoch than the server, " +
-    "or send data in which transactions are missing.",
+  summary: "A server cannot follow the elected leader.",
   severities: ["error"],
   needs: ["server logs"],
   // Restarting a server for another problem could make the server with the higher epoch overwrite data.

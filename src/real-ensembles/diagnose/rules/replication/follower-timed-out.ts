@@ -8,9 +8,7 @@ import type { Occurrence } from "../../model/occurrence.ts";
 
 export const followerSilentRule: Rule<"follower-silent"> = {
   kind: "follower-silent",
-  summary:
-    "A leader stopped hearing from a follower, but kept its quorum. The follower was paused, lost its network " +
-    "connection, or did not acknowledge writes.",
+  summary: "A leader stopped hearing from a follower, but kept its quorum.",
   severities: ["error", "warning"],
   needs: ["server logs"],
   basis: "observed",

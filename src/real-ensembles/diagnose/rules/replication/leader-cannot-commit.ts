@@ -4,9 +4,7 @@ import { findingFromLogs } from "../../facts/facts.ts";
 
 export const cannotCommitRule: Rule<"cannot-commit"> = {
   kind: "cannot-commit",
-  summary:
-    "A server became the leader, but is not allowed to commit writes. This can happen after a reconfiguration, or " +
-    "if the server's own host name did not resolve.",
+  summary: "A server became the leader, but is not allowed to commit writes.",
   severities: ["error"],
   needs: ["server logs"],
   basis: "observed",

@@ -4,9 +4,7 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const misreadValueRule: Rule<"misread-value"> = {
   kind: "misread-value",
-  summary:
-    "ZooKeeper does not read a value in zoo.cfg as it was meant. For example, the value has a trailing comment, " +
-    "quotes, a unit or extra whitespace.",
+  summary: "ZooKeeper does not read a value in zoo.cfg as it was meant.",
   severities: ["error", "warning"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -4,9 +4,7 @@ import { findingsOf } from "../../facts/facts.ts";
 
 export const misreadKeyRule: Rule<"misread-key"> = {
   kind: "misread-key",
-  summary:
-    "ZooKeeper does not recognize a key in zoo.cfg. The key is misspelled, or contains an invisible character such " +
-    "as a byte order mark or unusual whitespace.",
+  summary: "ZooKeeper does not recognize a key in zoo.cfg.",
   severities: ["error"],
   needs: ["zoo.cfg"],
   basis: "observed",

@@ -22,10 +22,7 @@ import { classifyBindError } from "../../parse/java-errors.ts";
 
 export const cannotBindRule: Rule<"cannot-bind"> = {
   kind: "cannot-bind",
-  summary:
-    "A server cannot listen on its election, quorum, client or AdminServer port. The port is in use, the server's " +
-    "user may not open the port, the address belongs to another host, or the server's own host name does not " +
-    "resolve.",
+  summary: "A server cannot listen on its election, quorum, client or AdminServer port.",
   severities: ["error", "warning"],
   needs: ["server logs", "zoo.cfg"],
   basis: ({ presumed }) => (presumed ? "inferred" : "observed"),

@@ -5,9 +5,7 @@ import { includesAny } from "../../model/finding.ts";
 
 export const abortedRule: Rule<"aborted"> = {
   kind: "aborted",
-  summary:
-    "A server fails to start. Typical causes are the Java installation, a JVM option, a Java agent, a start script " +
-    "and systemd.",
+  summary: "A server fails to start.",
   severities: ["error"],
   needs: ["server logs", "host output"],
   basis: "observed",

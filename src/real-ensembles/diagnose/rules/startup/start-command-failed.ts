@@ -3,9 +3,7 @@ import { findingFromFiles } from "../../facts/facts.ts";
 
 export const notStartedRule: Rule<"not-started"> = {
   kind: "not-started",
-  summary:
-    "A start command did not start a server. The script only printed its usage text, or Windows could not run the " +
-    "program.",
+  summary: "A start command did not start a server.",
   severities: ["error"],
   needs: ["host output"],
   basis: "observed",
