@@ -1,3 +1,4 @@
+import { InputError } from "../core/errors/input-error.ts";
 import { languages } from "../core/messages/languages.ts";
 import { electionTableMessagesOf, type TableMessages } from "../core/messages/translations.ts";
 import { checkStep, type TableOptions, type TracePrinter } from "../core/protocol-service.ts";
@@ -49,8 +50,9 @@ export function createTracePrinter(
   options: TableOptions,
   style: () => Style,
 ): TracePrinter {
+  const { format } = options;
+  if (format === "document") throw new InputError([{ path: "--format document", fault: ["protocolAsDocument"] }]);
   return collectTrace((trace) => {
-    const { format } = options;
     if (format === "csv")
       return eventsToCsv(
         trace.events.map((event) => toJson(event)),

@@ -3,6 +3,7 @@ import { protocolExtensions, protocols } from "./protocols/registry.ts";
 
 /** A record, not an array, so that a forgotten name is a compile error. */
 const documents: Readonly<Record<keyof Documents, true>> = {
+  "election-table": true,
   explanation: true,
   diagnosis: true,
   status: true,

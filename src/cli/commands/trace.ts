@@ -17,8 +17,8 @@ import { ClosedPipeError } from "../../wiring/io.ts";
 import { mountLogArchives, openLogFiles } from "../../wiring/logs/open-log-files.ts";
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import type { CommandContext, CommandDefinition } from "../context.ts";
-import type { Format, TraceOutputOptions } from "../options/output-options.ts";
-import { addTraceOutputOptions, electionOption, isStdout, traceOutputFormats } from "../options/output-options.ts";
+import type { TraceOutputOptions } from "../options/output-options.ts";
+import { addTraceOutputOptions, electionOption, isStdout } from "../options/output-options.ts";
 import { type AsTyped, parseServerOptions } from "../options/server-options.ts";
 import { parseTimeOption, zoneOption } from "../options/time-options.ts";
 import { formatStandaloneNotice, LogNotices, withLogNotices } from "../terminal/print-log-warnings.ts";
@@ -27,9 +27,7 @@ import { createTracePrinter, printWhileRead } from "../terminal/trace-printer.ts
 import { type Output, writeOutput } from "../terminal/write-output.ts";
 import { noticeMessagesOf } from "../translations.ts";
 
-interface TraceOptions extends Omit<TraceOutputOptions, "format"> {
-  /** `document` is JSON with `type` and `version` fields, and applies only to `--list` and `--replay`. */
-  format: Format | "document";
+interface TraceOptions extends TraceOutputOptions {
   isFormatExplicit: boolean;
   list?: true;
   all?: true;
@@ -53,7 +51,7 @@ export const traceCommand: CommandDefinition<readonly string[], AsTyped<TraceOpt
       .option("--replay")
       .option("--config <file>")
       .addOption(zoneOption());
-    return addTraceOutputOptions(command, "ndjson", "ndjson", [...traceOutputFormats, "document"]);
+    return addTraceOutputOptions(command, "ndjson", "ndjson");
   },
   // Logs on standard input keep the line-by-line format on a terminal, because the input may never end, as with
   // `tail -f`.
@@ -83,9 +81,6 @@ async function traceLogs(args: readonly string[], options: TraceOptions, context
     since: parseTimeOption("since", options.since, tz),
     until: parseTimeOption("until", options.until, tz),
   };
-  if (options.format === "document" && !options.list && !options.replay) {
-    throw new InputError([{ path: "--format document", fault: ["goesOnlyWith", "--list"] }]);
-  }
   const io = await mountLogArchives(args, options.config, withLogNotices(context));
   const notices = new LogNotices(context);
   const { logs, hasUnreadableFiles } = await openLogFiles(
@@ -136,12 +131,10 @@ async function printElectionTrace(
   context: CommandContext,
 ): Promise<number> {
   const { messages } = notices;
-  const { format } = options;
-  if (format === "document") throw new Error("a trace cannot be printed as a document");
   // Logs have no steps. The election table refuses `--step`; the message tables ignore it, after a note.
   const { step, ...withoutStep } = options;
   const showsMessages = options.messages || options.rounds || options.server || options.phases;
-  const shownOptions = { ...(showsMessages ? withoutStep : options), format };
+  const shownOptions = showsMessages ? withoutStep : options;
   const printer = await createTracePrinter(await loadProtocol(), shownOptions, output, context);
   const { shown, elections, divergences, outdated } = await traceElections(
     logs,
@@ -149,7 +142,7 @@ async function printElectionTrace(
     printWhileRead(printer, output),
     (found, all) => checkElectionsFound(found, all, selection, "--"),
     // Other formats are not usable until the trace is complete.
-    format === "ndjson" ? () => output.flush() : undefined,
+    options.format === "ndjson" ? () => output.flush() : undefined,
   );
   if (elections === 0) notices.note(messages.noElection);
   else if (shown < elections && wanted === null) notices.note(messages.picked(shown, elections));

@@ -41,6 +41,12 @@ event, with its time t in ms. zxids are strings such as "0x100000008".
       ["zk-elect simulate --json | zk-elect explain", "explain a trace"],
       ["zk-elect schema trace", "every field"],
     ],
+    `To get the election table instead, with every server's vote in each round:
+`,
+    [
+      ["zk-elect simulate --format document", "also with table and trace"],
+      ["zk-elect schema election-table", "every field"],
+    ],
     `All other commands print one JSON document. With --json, some of them omit the
 fields type and version. In a new script, use --format document instead, which
 always includes both fields.

@@ -34,6 +34,12 @@ simulate 和 trace 输出 trace：每行一个 JSON 对象。第一行描述集�
       ["zk-elect simulate --json | zk-elect explain", "解释一份 trace"],
       ["zk-elect schema trace", "全部字段"],
     ],
+    `如果要的是选举表，即每一轮中每台服务器的选票：
+`,
+    [
+      ["zk-elect simulate --format document", "table 和 trace 也可以"],
+      ["zk-elect schema election-table", "全部字段"],
+    ],
     `其他命令输出一个 JSON 文档。新脚本建议使用 --format document，
 它总是带有 type 和 version 字段。有些命令的 --json 会省略它们。
 `,

@@ -161,7 +161,7 @@ const harmless: readonly RegExp[] = [
   /^status --wait /,
   // Nothing was shortened.
   /^(simulate|table) --full with --(step|protocol)/,
-  /^(trace|lab) --full with (nothing|--keep|--stay|--zookeeper|--format (table|markdown|svg|mermaid))/,
+  /^(trace|lab) --full with (nothing|--keep|--stay|--zookeeper|--format (table|markdown|document|svg|mermaid))/,
   // The output already has this format.
   /^trace (--json|--format table with --list)/,
   /^check --(json|format (nd)?json|format document) with --counterexample/,

@@ -65,7 +65,7 @@ function electsLeader({ elections }: StepRows): boolean {
 }
 
 /** A leader also counts the vote of a server that has since decided, crashed or changed its vote. */
-function listHiddenVoters(rows: readonly Row[], view: ZooKeeperView): Row[] {
+export function listHiddenVoters(rows: readonly Row[], view: ZooKeeperView): Row[] {
   if (view.trace.header.source === "log") return [...rows];
   let lastVotes: Row["cellStates"] = new Map();
   return rows.map((row) => {
