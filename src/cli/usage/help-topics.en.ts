@@ -20,6 +20,7 @@ steps:                  # each step runs until the cluster has settled
   - pause: [4]          # the process freezes; its connections stay open
   - resume: [4]
   - partition: [[1, 2], [3, 4, 5]]
+    for: 100            # end this step after 100 ms, settled or not
   - heal: true
 expect: { leader: 5 }   # exit with code 1 if the result differs
 `,
