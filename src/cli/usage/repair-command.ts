@@ -47,6 +47,16 @@ export function dropInputs(args: readonly string[], command: Command, isInput: (
   return splitParts(args, command).flatMap(({ option, words }) => (!option && words.some(isInput) ? [] : words));
 }
 
+/** Also drops a format that is given as an option, such as `--csv`, if `names` has "format". */
+export function dropOptions(args: readonly string[], command: Command, names: readonly string[]): string[] {
+  const formats = findOption("--format", command)?.argChoices ?? [];
+  return splitParts(args, command).flatMap(({ option, words }) => {
+    const isFormat = formats.some((format) => words[0] === `--${format}`);
+    const name = option?.name() ?? (isFormat ? "format" : "");
+    return names.includes(name) ? [] : words;
+  });
+}
+
 /** The words of the options in `argv`, without those that the command `to` would refuse. */
 export function listOptionsFor(to: Command, argv: readonly string[], from: Command): string[] {
   const formats = findOption("--format", to)?.argChoices ?? [];
