@@ -292,7 +292,9 @@ function splitList(list: string, format: ImageProfile["listFormat"]): ListEntry[
   if (format === "semicolons") return splitAtSemicolons(list);
   // The official image splits only at whitespace.
   const namedSeparator = format?.startsWith("lines") ? /\s+/ : /[\s,]+/;
-  const parts = list.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
+  // Single quotes keep the backslash of a wrapped list. As a line of zoo.cfg, a lone backslash has no effect.
+  const unwrapped = format?.startsWith("lines") ? list.replace(/(?<!\S)\\\n/g, "") : list;
+  const parts = unwrapped.split(namedEntry.test(list) ? namedSeparator : /[\s,;]+/).filter(Boolean);
   return parts.map((part, index) => {
     // The official image copies every word into zoo.cfg, even `tickTime=2000`.
     const [, key, value = ""] = /^([\w.]+|server\.[^=]+)=(.*)$/.exec(part) ?? [];

@@ -1,9 +1,6 @@
 /** Splits the words of `docker run` as Docker's and Podman's option parser does. */
 
-export interface Word {
-  readonly text: string;
-  readonly line: number;
-}
+import type { Word } from "../shell-syntax.ts";
 
 export interface RunOption {
   /** A short option stands alone, also if it was written as in `-dit` or `-p2181:2181`. */

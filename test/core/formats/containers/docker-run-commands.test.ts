@@ -3,8 +3,10 @@ import { parseDockerRunCommands } from "../../../../src/core/formats/containers/
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181";
 
+const parsePasted = (text: string) => parseDockerRunCommands({ text, isScript: false });
+
 const parseAndSummarize = (text: string) =>
-  parseDockerRunCommands(text).map(({ name, myid, version, settings }) => ({
+  parsePasted(text).map(({ name, myid, version, settings }) => ({
     name,
     myid,
     version,
@@ -31,7 +33,7 @@ test.each([
   "for i in $(cat ids); do docker run -e ZOO_MY_ID=$i zookeeper; done",
   "docker run -e ZOO_MY_ID=1",
   "I used docker run, and it did not work",
-])("%s yields no server", (text) => expect(parseDockerRunCommands(text)).toEqual([]));
+])("%s yields no server", (text) => expect(parsePasted(text)).toEqual([]));
 
 test.each([
   "-h zk1",
@@ -55,7 +57,7 @@ test.each([
 });
 
 test("a value that is attached to a short option counts", () => {
-  const [server] = parseDockerRunCommands(
+  const [server] = parsePasted(
     `docker run -dp2888:2888 -p=3888:3888 -eZOO_MY_ID=2 -e"ZOO_SERVERS=${list}" -- zookeeper`,
   );
   expect(server).toMatchObject({ image: "zookeeper", myid: { text: "2" }, published: [2888, 3888] });

@@ -107,7 +107,9 @@ test.each([
 
 function containersOf(text: string, change = {}) {
   const source = new SourceText({ file: "run.sh", text });
-  return parseDockerRunCommands(text).map((server) => containerOf({ ...server, ...change }, source, "run.sh"));
+  return parseDockerRunCommands({ text, isScript: false }).map((server) =>
+    containerOf({ ...server, ...change }, source, "run.sh"),
+  );
 }
 
 const official = "docker run --name a -e ZOO_MY_ID=1 zookeeper";
