@@ -36,3 +36,11 @@ export function suppliesConfig(volumes: unknown): boolean {
     return configFile.test(String(target)) || (/\/conf\/?$/.test(String(target)) && /[./~$\\]/.test(String(source)));
   });
 }
+
+/** Turns `type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg` into a volume of Compose (opts/mount.go of docker/cli). */
+export function parseMountOption(value: string): { source: string | undefined; target: string | undefined } {
+  return {
+    source: /(?:^|,)(?:source|src)=([^,]*)/i.exec(value)?.[1],
+    target: /(?:^|,)(?:target|dst|destination)=([^,]*)/i.exec(value)?.[1],
+  };
+}

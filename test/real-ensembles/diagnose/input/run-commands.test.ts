@@ -60,3 +60,19 @@ test.each([
   const result = await diagnose(...commands, ...session);
   expect([result.code, result.out.includes("[myid-missing]")]).toEqual([code, code === 1]);
 });
+
+test.each([
+  ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg", false],
+  ["/srv/zk:/conf:ro", "type=bind,target=/conf,source=/srv/zk,readonly", false],
+  ["settings:/conf", "source=settings,destination=/conf", true],
+  ["/srv/zoo.cfg:/backup/old", "type=bind,src=/srv/zoo.cfg,dst=/backup/old", true],
+])("-v %s and --mount %s give the same report", async (volume, mount, usesVariable) => {
+  const withOption = async (option: string) => {
+    const commands = [1, 2, 3].map((sid) => command(sid).replace(listOption, `-e ZOO_SERVERS=zk1:2888:3888 ${option}`));
+    const { code, out } = await diagnose(...commands);
+    return { code, out: out.replace(/^ {2}-:\d.*\n/gm, "") };
+  };
+  const mounted = await withOption(`--mount ${mount}`);
+  expect(mounted).toEqual(await withOption(`-v ${volume}`));
+  expect(mounted.out.includes("[bad-variable]")).toBe(usesVariable);
+});
