@@ -261,7 +261,13 @@ interface ListEntry {
 }
 
 /** The reason why a Docker image cannot use the server list in an environment variable such as ZOO_SERVERS. */
-type ListProblem = "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry" | "several-lines";
+type ListProblem =
+  | "list-format"
+  | "bare-addresses"
+  | "client-port-suffix"
+  | "empty-entry"
+  | "several-lines"
+  | "line-break";
 
 interface ServerList {
   /** Empty if a placeholder makes the list unreadable. */
@@ -327,7 +333,9 @@ function findListProblem(
 function findSemicolonListProblem(list: string): ListProblem | undefined {
   const parts = list.split(";").map((part) => part.trim());
   if (parts.some((part) => /^\d+\|/.test(part))) return "list-format";
-  return parts.includes("") ? "empty-entry" : undefined;
+  if (parts.includes("")) return "empty-entry";
+  // The template trims nothing, so the address lands on the line below `server.N=`.
+  return /(?:^|;)\s*\n/.test(list) ? "line-break" : undefined;
 }
 
 /** Bitnami's script splits the list with `read`, which stops at the first line break. */

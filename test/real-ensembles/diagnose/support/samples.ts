@@ -673,6 +673,7 @@ const details: readonly Detail[] = [
       "bare-addresses",
       "client-port-suffix",
       "empty-entry",
+      "line-break",
       "several-lines",
       "no-client-port",
       "no-id",

@@ -42,6 +42,7 @@ export const messages = {
         "bare-addresses": `${name} has addresses without "server.N=". The official image requires that prefix.`,
         "client-port-suffix": `${name} has client ports after a semicolon, which ZooKeeper 3.4 does not support.`,
         "empty-entry": `${name} has an extra semicolon, so the image writes an empty server line into the configuration.`,
+        "line-break": `${name} has a line break before an address, so Confluent's image writes an empty server line into the configuration.`,
         "several-lines": `${name} has several lines, but Bitnami's image reads only the first.`,
         "no-client-port": `${name} is not set${where}.`,
         "no-id": `${name} is not set${where}, although a server list is configured.`,

@@ -41,6 +41,7 @@ export const messages = {
         "bare-addresses": `${name} 中的地址缺少官方镜像要求的“server.N=”前缀。`,
         "client-port-suffix": `${name} 在分号后写了客户端端口，但 ZooKeeper 3.4 不支持这种写法。`,
         "empty-entry": `${name} 中多了一个分号，镜像会因此写出一个空的 server 行。`,
+        "line-break": `${name} 在地址前换了行，Confluent 镜像会因此写出一个空的 server 行。`,
         "several-lines": `${name} 写成了多行，但 Bitnami 镜像只读取第一行。`,
         "no-client-port": `${who}没有设置 ${name}。`,
         "no-id": `${who}有服务器列表，但没有设置 ${name}。`,

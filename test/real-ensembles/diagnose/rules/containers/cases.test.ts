@@ -255,6 +255,10 @@ testRule("sidecar", {
 
 testRule("bad-variable", {
   valid: [
+    {
+      name: "Confluent's list has spaces after its semicolons, and ends with a line break",
+      files: composeFile(confluentServices({ ZOOKEEPER_SERVERS: `${addresses("; ")}\n` })),
+    },
     { name: "Bitnami's image has a list of addresses", files: composeFile(bitnamiServices()) },
     {
       name: "Bitnami's list has only a final line break",
@@ -302,6 +306,11 @@ testRule("bad-variable", {
       name: "Confluent's list ends with a semicolon",
       files: composeFile(confluentServices({ ZOOKEEPER_SERVERS: `${addresses(";")};` })),
       finding: { severity: "error", problem: "empty-entry" },
+    },
+    {
+      name: "Confluent's list has a line break after a semicolon",
+      files: composeFile(confluentServices({ ZOOKEEPER_SERVERS: addresses(";\n") })),
+      finding: { severity: "error", problem: "line-break" },
     },
     {
       name: "Confluent's image has no client port",
