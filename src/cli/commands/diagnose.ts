@@ -78,6 +78,7 @@ const heldKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "long-line",
   "no-server",
   "no-time",
+  "patch",
   "samples",
   "unknown-notification",
 ]);

@@ -32,6 +32,7 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "skipped-named",
   "examples",
   "samples",
+  "patch",
   "partly-searched",
   "long-loop",
   "many-replicas",
@@ -91,6 +92,8 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "skipped-named": () => "this file was skipped, because it does not look like input for this command",
   examples: () =>
     "the logs and command output in this page were skipped, because they may be examples. To read them, name the page",
+  patch: () =>
+    "this Kustomize patch was skipped, because it is only a part of a manifest. To check the patched manifest, pass the output of kustomize build instead",
   samples: () =>
     "the configuration in this page was not compared with other files, because it may be an example. To compare it, name the page",
   "older-config": (count) =>

@@ -237,6 +237,7 @@ export interface LogWarning {
     | "skipped-named"
     | "examples"
     | "samples"
+    | "patch"
     | "guessed"
     | "no-time"
     | "repeated"

@@ -208,9 +208,9 @@ function checkGroups({ groups, servers, weights, settings, isPartial, shown }: C
 }
 
 function checkDataDir(config: ConfigFile): Refusal[] {
-  const { settings, file, firstSetting } = config;
+  const { settings, file, firstSetting, isPartial } = config;
   const usualKeys = ["tickTime", "initLimit", "syncLimit", "clientPort"].filter((key) => settings.has(key));
-  const looksComplete = file.endsWith(".cfg") && usualKeys.length >= 3;
+  const looksComplete = file.endsWith(".cfg") && usualKeys.length >= 3 && !isPartial;
   return looksComplete && !settings.has("dataDir") && !isDynamic(config)
     ? [{ problem: "no-data-dir", key: "dataDir", evidence: [firstSetting] }]
     : [];
