@@ -3,7 +3,7 @@
 import { sortUnique } from "../../../core/lists.ts";
 import type { FindingOf } from "../model/finding.ts";
 import type { FollowCause } from "../model/finding-types/replication.ts";
-import { isWildcardAddress, resolvedLoopbackOf } from "../parse/addresses.ts";
+import { isPodHost, isWildcardAddress, resolvedLoopbackOf } from "../parse/addresses.ts";
 import { mayBeRefused } from "../parse/java-errors.ts";
 import type { Known } from "./catalog.ts";
 import { isMutual } from "./format.ts";
@@ -17,6 +17,7 @@ type UnreachableFix =
         | "allow-address"
         | "no-firewall"
         | "no-route"
+        | "check-pod"
         | "check-path";
     }
   | { readonly kind: "moved" | "moved-both-ways"; readonly restart: readonly number[] }
@@ -24,7 +25,7 @@ type UnreachableFix =
   | { readonly kind: "resolves-to-self"; readonly self: string; readonly down: readonly number[] }
   | { readonly kind: "start"; readonly down: readonly number[] };
 
-export function chooseUnreachableFix(finding: FindingOf<"unreachable">, { running }: Known): UnreachableFix {
+export function chooseUnreachableFix(finding: FindingOf<"unreachable">, { running, inPods }: Known): UnreachableFix {
   const { sids, peers, cause, peerRuns, movedTo, uncalled, unwalled, pinged } = finding;
   const isDropped = !mayBeRefused(cause);
   const down = peers.filter((sid) => !running.includes(sid));
@@ -34,6 +35,8 @@ export function chooseUnreachableFix(finding: FindingOf<"unreachable">, { runnin
   if (movedTo !== null) return { kind: "moved", restart: sids };
   if (peerRuns && isDropped && isMutual(sids, peers)) return { kind: "open-ports" };
   if (peerRuns || down.length === 0) return { kind: "allow-address" };
+  const blamesHost = cause === "no-route" || (pinged !== undefined && isDropped);
+  if (blamesHost && (inPods || isPodHost(finding.address))) return { kind: "check-pod" };
   if (pinged && isDropped && !(unwalled && pinged === "all")) return { kind: "ping", pinged };
   if (unwalled && isDropped) return { kind: "no-firewall" };
   if (cause === "no-route") return { kind: "no-route" };

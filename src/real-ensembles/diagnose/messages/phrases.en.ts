@@ -150,6 +150,10 @@ export const noRouteHint = (names: Names, sids: readonly number[], isFirewallOff
     ? noFirewallHint(names, sids)
     : advice`Check that ${names.of(sids)} ${pluralForm(sids, "is", "are")} up. If the host answers a ping, a firewall probably blocks the connection. In that case, open the election and quorum ports: ${openPortsFix(open)}.`;
 
+/** A pod has no firewall of its own, and gets a new address each time it is recreated. */
+export const podRouteHint = (names: Names, sids: readonly number[]) =>
+  advice`Check that the ${pluralForm(sids, "pod", "pods")} of ${names.of(sids)} ${pluralForm(sids, "is", "are")} running, and that the failed connections go to the current address (${command("kubectl get pods -o wide")}). If so, check whether a NetworkPolicy blocks the connection (${command("kubectl get networkpolicy")}).`;
+
 export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   sources:
     "Install the binary package, not the source package. The name of ZooKeeper's binary package ends in -bin.tar.gz. The name of Kafka's binary package starts with kafka_2.",

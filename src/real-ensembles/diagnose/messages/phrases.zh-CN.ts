@@ -132,6 +132,9 @@ export const noRouteHint = (names: Names, sids: readonly number[], isFirewallOff
     ? noFirewallHint(names, sids)
     : advice`检查${names.affected(sids)}是否在线。如果能 ping 通，很可能是防火墙拦截了连接：开放选举端口和 quorum 端口（${openPortsFix(open)}）。`;
 
+export const podRouteHint = (names: Names, sids: readonly number[]) =>
+  advice`检查${names.affected(sids)}的 Pod 是否在运行，失败的连接用的是不是 Pod 当前的地址（${command("kubectl get pods -o wide")}）。如果都没有问题，检查是否有 NetworkPolicy 拦截了连接（${command("kubectl get networkpolicy")}）。`;
+
 export const abortFixes: Readonly<Record<AbortProblem, Advice>> = {
   sources: "安装二进制包，而不是源码包。二进制包的名称以 -bin.tar.gz 结尾（Kafka 的以 kafka_2 开头）。",
   "old-java": advice`用更新的 Java 启动：设置 JAVA_HOME，并用 ${command("java -version")} 查看版本。`,

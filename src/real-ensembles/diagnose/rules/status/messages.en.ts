@@ -3,8 +3,9 @@ import { capitalize, list, plural, pluralForm } from "../../../../core/messages/
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatWhitelistSetting, helmWhitelistKey, timeOf } from "../../messages/format.ts";
-import { noRouteHint, verb } from "../../messages/phrases.en.ts";
+import { noRouteHint, podRouteHint, verb } from "../../messages/phrases.en.ts";
 import { initial, restartInTurn, start } from "../../messages/steps.en.ts";
+import { isPodHost } from "../../parse/addresses.ts";
 
 const roles: Readonly<Record<string, string>> = {
   leader: "is the leader",
@@ -90,7 +91,8 @@ export const messages = {
       left
         ? `There is no leader, so ${names.of(left.sids)} cannot serve clients.`
         : `Either the ${sids.length > 1 ? "servers are" : "server is"} not running, or the port is wrong or blocked.`,
-    fix: ({ sids, blocked, left }, names) => {
+    fix: ({ sids, hosts, blocked, left }, names, { inPods }) => {
+      if (blocked && sids.length > 0 && (inPods || hosts.some(isPodHost))) return podRouteHint(names, sids);
       if (blocked && sids.length > 0) return noRouteHint(names, sids);
       if (left)
         return advice`${initial(start(names, sids, `start ${names.of(sids)}`))}. If a server exits immediately, look for the reason at the end of its log. Do not change the server lines, because the stopped servers may have newer data than the running servers.`;

@@ -3,8 +3,9 @@ import { list, padBeforeChinese } from "../../../../core/messages/grammar.zh-CN.
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
 import { formatWhitelistSetting, helmWhitelistKey, timeOf } from "../../messages/format.ts";
-import { noRouteHint } from "../../messages/phrases.zh-CN.ts";
+import { noRouteHint, podRouteHint } from "../../messages/phrases.zh-CN.ts";
 import { start } from "../../messages/steps.zh-CN.ts";
+import { isPodHost } from "../../parse/addresses.ts";
 
 function notServingFix(name: string, restartedAt: string | undefined): Advice {
   return restartedAt === undefined
@@ -76,7 +77,8 @@ export const messages = {
     },
     effect: ({ left }, names) =>
       left ? `没有 Leader，${names.of(left.sids)} 无法提供服务。` : "可能是进程没有运行，也可能是端口不对或被阻断。",
-    fix: ({ sids, blocked, left }, names) => {
+    fix: ({ sids, hosts, blocked, left }, names, { inPods }) => {
+      if (blocked && sids.length > 0 && (inPods || hosts.some(isPodHost))) return podRouteHint(names, sids);
       if (blocked && sids.length > 0) return noRouteHint(names, sids);
       if (left)
         return advice`${start(names, sids)}；如果启动后马上退出，到日志末尾查找原因。不要删改 server 行：已停止的服务器上的数据可能更新。`;
