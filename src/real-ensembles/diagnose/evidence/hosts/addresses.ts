@@ -1,4 +1,4 @@
-import { isLoopback } from "../../../../core/formats/hosts.ts";
+import { isLoopback, isSameHost } from "../../../../core/formats/hosts.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/document.ts";
 
@@ -40,6 +40,8 @@ export interface LocalHostName {
   readonly address: string;
   /** Whether the input mentions hosts such as zk2, if this one is zk1. */
   readonly hasSimilarHosts: boolean;
+  /** No prompt or heading says that the lines are from this host. */
+  readonly isGuessed: boolean;
   readonly evidence: Evidence;
 }
 
@@ -47,16 +49,50 @@ export interface LocalHostName {
 export function readLocalHostNames(whole: Document): LocalHostName[] {
   const document = whole.withoutLogLines;
   const found = new Map<string, LocalHostName>();
+  const owners = guessHostsFileOwners(document);
   for (const [index, line] of document.lines.entries()) {
     const entry = parseHostsLine(line) ?? parsePingHeader(line);
     if (!entry) continue;
-    const name = document.hostAt(index);
+    const host = document.hostAt(index);
+    const name = host ?? owners.get(index);
     if (name === undefined || found.has(name) || !entry.names.includes(name)) continue;
     // Often only a log names the other hosts.
     const hasSimilarHosts = namesSimilarHost(whole.text, name);
-    found.set(name, { name, address: entry.address, hasSimilarHosts, evidence: document.evidenceAt(index) });
+    found.set(name, {
+      name,
+      address: entry.address,
+      hasSimilarHosts,
+      isGuessed: host === undefined,
+      evidence: document.evidenceAt(index),
+    });
   }
   return [...found.values()].filter(({ address }) => isLoopback(address));
+}
+
+/** An empty line, a comment, or the entry of an IPv6 address. */
+const otherHostsLine = /^\s*(?:$|#|[\da-f]*::[\da-f]*\s)/i;
+const standardName = /^(?:localhost|localdomain|loopback|ip6-)/i;
+
+/**
+ * By line index. A hosts file gives a loopback address to its own host, so that name tells whose file it is. A file with
+ * several such hosts is for servers on one machine, and a lone line may be a piece of advice.
+ */
+function guessHostsFileOwners({ text, lines }: Document): Map<number, string> {
+  const owners = new Map<number, string>();
+  if (!text.includes("127.")) return owners;
+  const files: (HostsLine & { readonly index: number })[][] = [[]];
+  for (const [index, line] of lines.entries()) {
+    const entry = parseHostsLine(line, true);
+    if (entry) files.at(-1)?.push({ ...entry, index });
+    else if (!otherHostsLine.test(line)) files.push([]);
+  }
+  for (const entries of files.filter(({ length }) => length > 1)) {
+    const local = entries.flatMap(({ address, names }) => (isLoopback(address) ? names : []));
+    const [owner, ...aliases] = local.filter((name) => !standardName.test(name)).sort((a, b) => a.length - b.length);
+    if (owner === undefined || !aliases.every((alias) => isSameHost(alias, owner))) continue;
+    for (const { index } of entries) owners.set(index, owner);
+  }
+  return owners;
 }
 
 function parsePingHeader(line: string): HostsLine | undefined {
