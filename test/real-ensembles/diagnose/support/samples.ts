@@ -206,6 +206,7 @@ const details: readonly Detail[] = [
     halved: false,
   },
   { kind: "wildcard-address", peer: null, peers: [], proven: true },
+  { kind: "wildcard-address", peer: null, peers: [], proven: true, spreads: true },
   { kind: "wildcard-address", peer: 3, peers: [3, 4], proven: true },
   { kind: "wildcard-address", peer: 3, peers: [3], proven: false },
   { kind: "bad-greeting", version: "1", speaks: null },

@@ -79,6 +79,8 @@ export type NetworkDetail =
       /** The ids of all peers that do not connect back to this server. */
       readonly peers: readonly number[];
       readonly proven: boolean;
+      /** Present if dynamic reconfiguration is enabled, so that the servers copy the address to each other. */
+      readonly spreads?: true;
     }
   /**
    * A server listens for elections on an address that other hosts cannot reach, usually a loopback address.

@@ -53,7 +53,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "compose-services":
         return `Use the service names in ${fix.services.list}: ${formatImageServerList(fix.services.id, fix.services.names)}. Containers from one compose file reach each other by these names. A container cannot listen on the host's address.`;
       case "containers-apart":
-        return `A container cannot listen on the host's address. In ${fix.variable} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. Or use the host network (network_mode: host, --network host).`;
+        return `A container cannot listen on the host's address. In ${fix.variable} of each container, write 0.0.0.0 for the container's own entry (0.0.0.0:2888:3888), and keep the other entries. That does not work with reconfigEnabled=true. Or use the host network (network_mode: host, --network host).`;
       case "id-not-set":
         return `Set the id of each container to the number N in its own server.N line (-e ${fix.variable}=N). ${fix.variable} is not set, so every container has id 1. ${correctOldMyid}`;
       case "started-twice":

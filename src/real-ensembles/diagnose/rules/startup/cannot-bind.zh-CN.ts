@@ -53,7 +53,7 @@ const cannotBind: Messages["cannot-bind"] = {
       case "compose-services":
         return `在 ${fix.services.list} 中写服务名：${formatImageServerList(fix.services.id, fix.services.names)}。同一个 compose 文件中的容器通过服务名互相访问。容器无法监听宿主机的地址。`;
       case "containers-apart":
-        return `在每个容器的 ${fix.variable} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变，因为容器无法监听宿主机的地址。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
+        return `在每个容器的 ${fix.variable} 中，把它自己的那一项写成 0.0.0.0（0.0.0.0:2888:3888），其他各项不变，因为容器无法监听宿主机的地址。设置了 reconfigEnabled=true 时不能这样写。也可以让容器使用宿主机的网络（network_mode: host，--network host）。`;
       case "id-not-set":
         return `为每个容器设置各自的 ID，即对应 server.N 行的编号 N（-e ${fix.variable}=N）。现在没有设置 ${fix.variable}，所以每台的 ID 都是 1。${correctOldMyid}`;
       case "started-twice":
