@@ -23,9 +23,9 @@ test("a version is no duration", async () => {
   expect(await notesOn("Five servers run ZooKeeper 3.8. S3 is the leader. S3 pauses.")).toEqual([]);
 });
 
-test.each(["en", "zh-CN"])("the step that the note shows keeps the leader through a short pause: %s", async (lang) => {
+test.each(["en", "zh-CN"])("the steps that the note shows keep the leader through a short pause: %s", async (lang) => {
   const [note = ""] = await notesOn(`${led} S3 pauses for 100 ms and resumes.`, "--lang", lang);
-  const stdin = `servers: 5\nleader: 3\nsteps: [${/\{.*\}/.exec(note)}, resume: 3]`;
+  const stdin = `servers: 5\nleader: 3\nsteps: ${/\[.*\]/.exec(note)}`;
   expect((await run(["simulate", "-"], { stdin })).out).toContain("S3 stays the leader");
 });
 
