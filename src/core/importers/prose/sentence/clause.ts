@@ -1,4 +1,4 @@
-import type { Token } from "./tokenize.ts";
+import { hasKind, type Token, type TokenKind } from "./tokenize.ts";
 
 /** The words around a verb, up to a comma, "and", or a word such as "then". */
 export interface Clause {
@@ -15,6 +15,14 @@ export const isClausePunctuation = ({ kind, text }: Token) => kind === "sign" &&
 
 export const isBoundary = (word: Token) =>
   isClausePunctuation(word) || word.kind === "joint" || (word.kind === "and" && word.text === "and");
+
+const verbKinds: readonly TokenKind[] = [
+  ...(["is", "down", "lose", "back", "pause", "resume", "cut", "start", "up"] as const),
+  ...(["elected", "talk", "work", "zxid", "epoch"] as const),
+];
+
+/** Whether the word says something about the servers before it. Chinese needs no verb in `1号zxid=8`. */
+export const isPredicate = (word: Token | undefined) => hasKind(word, verbKinds);
 
 /** The range [start, end) of the phrase around the word at `index`. */
 export function rangeAround(

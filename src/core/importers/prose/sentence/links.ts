@@ -58,7 +58,16 @@ export function readLinkOfPair(state: ParserState): boolean {
   const [conjunction, secondEnd] = conjunctionIndex === -1 ? [] : clause.beforeVerb.slice(conjunctionIndex);
   const isPair = hasKind(secondEnd, ["name", "number", "letter", "leader"]);
   const isAboutEach = clause.beforeVerb.some((word) => hasKind(word, ["all", "together"]));
-  if (!ends || !isPair || isAboutEach || means(verb, "oneSided")) return false;
+  if (!isPair || means(verb, "oneSided")) return false;
+  if (!ends) {
+    // In `leader与1号、2号失联`, the subject holds both sides. But `1号、2号与3号都失联` cuts off all three.
+    const isOneList = isAboutEach && !clause.beforeVerb.slice(conjunctionIndex).some(({ text }) => text === "、");
+    const mayDivide = means(conjunction, "with") || means(verb, "reach") || state.subject?.roleOrPronoun === "leader";
+    const hasTwoSides = mayDivide && !isOneList;
+    if (hasTwoSides) state.refuse();
+    return hasTwoSides;
+  }
+  if (isAboutEach) return false;
 
   // In `1号与3号及其他节点断开`, more than one link breaks.
   if (clause.beforeVerb.some(({ kind }) => kind === "others")) state.refuse();

@@ -20,6 +20,8 @@ const senses = {
   last: /^(?:last|最晚)$/,
   later: /^later$/,
   link: /^(?:links?|connections?|链路|连接)$/,
+  /** As in "zxid 8 on S1". */
+  locates: /^(?:on|at|in|for)$/,
   /** With two servers as its subject, it may mean that they lose each other. */
   mutual: /^(?:断开|失去)/,
   oldLeader: /^(?:(?:old|former|previous) |ex-|[原旧前]).*(?:leader|master|primary|领导|主节点|主服务器|群首)/,
@@ -36,6 +38,8 @@ const senses = {
   /** Picks servers without naming them: "half of the followers", "the largest". */
   share: /^(?:half|majority|quorum|(?:larg|bigg|high|new)est|半数|过半|多数)/,
   singularVerb: /s(?: up)?$/,
+  /** Unlike other words for "in turn", it is also said of one server that follows another. */
+  successively: /^相继$/,
   supposes: /^(?:suppose|assume|consider|imagine|say|given)$/,
   them: /^(?:them|它们)$/,
   /** 都 may mean only the servers that were just named, unlike 全部. */
