@@ -1,5 +1,6 @@
 /** Turns the zxids or epochs that sentences give into the value of `--zxid` or `--epoch`. */
 import { unknownZxid } from "../../scenario/model/defaults.ts";
+import { parseZxid, shortZxid } from "../../zxid.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 
 export type ValueFact = Extract<Fact, { readonly says: "zxid" | "epoch" }>;
@@ -30,6 +31,21 @@ export function toValueFlag(facts: readonly ValueFact[], sids: readonly number[]
   return { text: isShared ? String(all[0]) : all.map((value) => value ?? "-").join(","), unused };
 }
 
+export const isUnknownZxid = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
+
+/** The value of `--zxid` for a list, such as `9,8,-`. Undefined if the list gives no zxid, or an invalid one. */
+export function formatListedZxids({ zxids }: ListedValues): string | undefined {
+  if (zxids.every(isUnknownZxid)) return undefined;
+  const texts: string[] = [];
+  for (const written of zxids) {
+    const zxid = parseZxid(written);
+    if (typeof zxid === "bigint") texts.push(shortZxid(zxid));
+    else if (isUnknownZxid(written)) texts.push(unknownZxid);
+    else return undefined;
+  }
+  return texts.join(",");
+}
+
 /** Returns the values by sid. */
 function collectValues(facts: readonly ValueFact[], sids: readonly number[]) {
   const values = new Map<number, number>();
@@ -58,12 +74,11 @@ function compareWithList(
   values: readonly (number | undefined)[],
   { zxids, epochs }: ListedValues,
 ): "adds" | "repeats" | "contradicts" {
-  const isUnknown = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
   const contradicts = values.some(
-    (value, at) => value !== undefined && !isUnknown(zxids[at]) && String(zxids[at]) !== String(value),
+    (value, at) => value !== undefined && !isUnknownZxid(zxids[at]) && String(zxids[at]) !== String(value),
   );
   const hasEpochs = epochs.some((epoch) => epoch !== undefined);
-  const isMissing = says === "epoch" ? !hasEpochs : !contradicts && zxids.some(isUnknown);
+  const isMissing = says === "epoch" ? !hasEpochs : !contradicts && zxids.some(isUnknownZxid);
   if (isMissing && !values.includes(undefined)) return "adds";
   return contradicts ? "contradicts" : "repeats";
 }
