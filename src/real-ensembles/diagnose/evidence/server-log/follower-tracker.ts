@@ -1,3 +1,24 @@
+/**
+ * Reads from a leader's log which followers it has, and how it lost the others. A follower is `connected` from the line
+ * with its sid until a line closes its connection. It has then `departed`, until it connects again.
+ *
+ * These are the lines of one connection (LearnerHandler.run), if S4 joins and later hangs:
+ *
+ *   Line                                         Entry            Result
+ *   Follower sid: 4 : info : zoo4:2888:3888      learner          S4 is `connected`
+ *   Received NEWLEADER-ACK message from 4        synchronised     S4 is `synchronised`; only at DEBUG since 3.5
+ *   Unexpected exception in LearnerHandler       learner-broken   one more of the `timeouts`
+ *     SocketTimeoutException: Read timed out
+ *   Synchronously closing socket to learner 4.   learner-closed   S4 has `departed`
+ *   ******* GOODBYE /10.0.0.4:42388 ********     goodbye          the same, if the log lacks the line above
+ *
+ * The text of a timeout does not name the follower. So a timeout is counted at once, and then waits for a sid. The sid
+ * comes from the line's own `handler`, which is the address in its thread name, or else from the next closing line.
+ * `LearnerAddresses` knows which address is which follower.
+ *
+ * Health checks connect to the same port, and cause the same exceptions. They differ in that they never send a sid.
+ */
+
 import type { ThreadAwareEntry } from "../../../logs/patterns/define.ts";
 import type { Entry, LogRecord } from "../../../logs/records.ts";
 import type { Evidence } from "../../model/finding.ts";
@@ -15,34 +36,44 @@ const maxSyncMs = 600_000;
 /** Limits the memory used for a damaged log. */
 const maxFollowers = 1000;
 
-type Failure = Extract<Entry, { kind: "failure" }>;
+type Failure = Extract<Entry, { kind: "failure" }> & ThreadAwareEntry;
 
-/** What a leader's log shows of its followers. `connected`, `departed` and `synchronised` are for the current role. */
+interface Timeouts extends Occurrence {
+  /** The followers that timed out, as far as the log names them. */
+  readonly followers: ReadonlySet<number>;
+  /** Those of them that may still have been copying the leader's data. */
+  readonly loading: ReadonlySet<number>;
+  /** At least once, the leader gave up on a follower that had not acknowledged a transaction in time. */
+  readonly late: boolean;
+}
+
 export class FollowerTracker {
+  // These describe the current role. They are emptied when the server logs a new state.
   readonly connected = new Set<number>();
-  /** The followers that disconnected while this server still leads. */
-  readonly departed = new Map<number, Occurrence>();
   readonly synchronised = new Set<number>();
+  readonly departed = new Map<number, Occurrence>();
+  readonly #recentConnections = new Map<number, Evidence[]>();
+
+  // These outlast a role.
   readonly reconnecting = new Map<number, Occurrence>();
-  /** `loading` are the followers that were still copying the leader's data. */
-  timeouts: (Occurrence & { followers: ReadonlySet<number>; loading: ReadonlySet<number>; late: boolean }) | undefined;
-  /** Set if the latest record names a follower that has timed out. */
-  justTimedOut: number | undefined;
+  timeouts: Timeouts | undefined;
   /** Connections to the quorum port that ended before the other side sent its id. */
   unidentifiedConnections: (Occurrence & { readonly areSure: boolean }) | undefined;
   readonly dropped = new DroppedFollowers();
   readonly #learners = new LearnerAddresses();
-  readonly #recentConnections = new Map<number, Evidence[]>();
+
+  /** Set if the latest record gave a timeout its sid. */
+  justTimedOut: number | undefined;
+  /** Ends with the line that names the follower, or with the next exception of any connection. */
+  #timeoutWaitsForSid = false;
   /** The log begins in the middle of the current role, so it lacks the lines of the followers that came before. */
   #beginsInRole = false;
-  /** True between a timeout and the later line that says which follower it was. */
-  #hasUnassignedTimeout = false;
 
   add(record: LogRecord, evidence: Evidence): void {
     const { entry, cause = "" } = record;
     this.justTimedOut = undefined;
     if (this.#isIdleConnection(record)) {
-      this.#hasUnassignedTimeout = false;
+      this.#timeoutWaitsForSid = false;
       return;
     }
     this.#learners.note(record);
@@ -51,7 +82,7 @@ export class FollowerTracker {
       case "learner":
         if (this.connected.size < maxFollowers) this.connected.add(entry.sid);
         this.departed.delete(entry.sid);
-        this.#recordConnect(entry.sid, evidence);
+        this.#countConnection(entry.sid, evidence);
         break;
       case "state":
         // Clearing an empty Set or Map costs as much as creating one.
@@ -71,34 +102,22 @@ export class FollowerTracker {
     return this.#learners.sidAt(this.dropped.addressOf(host));
   }
 
-  /** A connection that timed out before it sent anything, as from telnet or a load balancer. */
-  #isIdleConnection({ entry, cause = "" }: LogRecord): boolean {
-    if (entry.kind !== "failure" || entry.args["unnamed"] === undefined || !/Read timed out/.test(cause)) return false;
-    // The stack trace can be wrong up to ZooKeeper 3.4.3. Only much later releases use these words.
-    if (entry.args["text"]?.includes("in LearnerHandler")) return true;
-    const { handler } = entry as ThreadAwareEntry;
-    return handler !== undefined && this.connected.size > 0 && !this.#learners.hasSentId(handler);
-  }
-
-  /** The leader also logs the id 0 for a connection that never sent its id. */
-  #namesFollower({ args, handler }: Failure & ThreadAwareEntry): boolean {
-    if (args["id"] !== "0") return true;
-    return handler === undefined ? this.connected.has(0) : this.#learners.sidAt(handler) === 0;
-  }
-
   #recordMessage(entry: Failure, cause: string, evidence: Evidence): void {
-    const { signature, args } = entry;
+    const { signature, args, handler } = entry;
     switch (signature) {
       case "synchronised":
         if (this.synchronised.size < maxFollowers) this.synchronised.add(Number(args["id"]));
         break;
-      case "learner-broken":
-        this.#hasUnassignedTimeout = false;
-        if (/Read timed out/.test(cause)) this.#recordTimeout(evidence, false);
-        this.#recordLostConnection(entry, cause, evidence);
-        break;
       case "transaction-timeout":
-        this.#recordTimeout(evidence, true);
+        this.#countTimeout(evidence, { isLate: true });
+        break;
+      case "learner-broken":
+        this.#timeoutWaitsForSid = false;
+        if (/Read timed out/.test(cause)) {
+          this.#countTimeout(evidence, { isLate: false });
+          this.#assignTimeout(this.#learners.sidAt(handler ?? ""));
+        }
+        if (/EOFException|Connection reset/.test(cause)) this.#countIfUnidentified(entry, evidence);
         break;
       case "learner-closed":
         if (this.#namesFollower(entry)) this.#recordDeparture(Number(args["id"]), evidence);
@@ -111,7 +130,8 @@ export class FollowerTracker {
     }
   }
 
-  #recordConnect(sid: number, evidence: Evidence): void {
+  /** Adds the follower to `reconnecting` once it has connected too often, and from then on counts every connection. */
+  #countConnection(sid: number, evidence: Evidence): void {
     if (this.#recentConnections.size >= maxFollowers && !this.#recentConnections.has(sid)) return;
     const ms = msOf(evidence);
     if (ms - this.#lastConnectMs(sid) < sameEventMs) return;
@@ -128,40 +148,59 @@ export class FollowerTracker {
     return this.#recentConnections.get(sid)?.at(-1)?.ms ?? Number.NEGATIVE_INFINITY;
   }
 
-  #recordDeparture(follower: number, evidence: Evidence): void {
-    this.#assignTimeout(follower);
-    const mayBeEarlier = this.#beginsInRole && !this.departed.has(follower);
-    if (this.connected.delete(follower) || (mayBeEarlier && this.departed.size < maxFollowers))
-      this.departed.set(follower, countOccurrence(undefined, evidence));
-  }
-
-  #recordLostConnection(entry: Failure & ThreadAwareEntry, cause: string, evidence: Evidence): void {
-    const { handler, args } = entry;
-    this.#assignTimeout(this.#learners.sidAt(handler ?? ""));
-    // The stack trace can show that the other side had not sent its id yet.
-    const isUnnamed = args["unnamed"] !== undefined;
-    if (!/EOFException|Connection reset/.test(cause)) return;
-    // Prefer the address, because the stack trace can be wrong about this up to ZooKeeper 3.4.3.
-    if (handler === undefined ? !isUnnamed : this.#learners.hasSentId(handler)) return;
-    const areSure = isUnnamed && (this.unidentifiedConnections?.areSure ?? true);
-    this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
-  }
-
-  #recordTimeout(evidence: Evidence, isLate: boolean): void {
+  #countTimeout(evidence: Evidence, { isLate }: { isLate: boolean }): void {
     const { followers = new Set<number>(), loading = new Set<number>(), late = false } = this.timeouts ?? {};
     this.timeouts = { ...countOccurrence(this.timeouts, evidence), followers, loading, late: late || isLate };
-    this.#hasUnassignedTimeout = true;
+    this.#timeoutWaitsForSid = true;
   }
 
-  /** The timeout message does not name the follower, so the id comes from another line. */
+  /** Gives the waiting timeout, if there is one, its sid. */
   #assignTimeout(follower: number | undefined): void {
     const { timeouts } = this;
-    if (!this.#hasUnassignedTimeout || !timeouts || follower === undefined) return;
-    this.#hasUnassignedTimeout = false;
+    if (!this.#timeoutWaitsForSid || !timeouts || follower === undefined) return;
+    this.#timeoutWaitsForSid = false;
     this.justTimedOut = follower;
     const connectedMs = msOf(timeouts.last) - this.#lastConnectMs(follower);
     const isLoading = !this.synchronised.has(follower) && connectedMs < maxSyncMs;
     const loading = isLoading ? new Set([...timeouts.loading, follower]) : timeouts.loading;
     this.timeouts = { ...timeouts, followers: new Set([...timeouts.followers, follower]), loading };
   }
+
+  /** A connection can log two closing lines. Only the first is its departure. */
+  #recordDeparture(follower: number, evidence: Evidence): void {
+    this.#assignTimeout(follower);
+    const wasConnected = this.connected.delete(follower);
+    const mayHaveConnectedBeforeLog = this.#beginsInRole && !this.departed.has(follower);
+    if (wasConnected || (mayHaveConnectedBeforeLog && this.departed.size < maxFollowers))
+      this.departed.set(follower, countOccurrence(undefined, evidence));
+  }
+
+  /** Whether the id in a closing line is a sid. The leader also logs the id 0 for a connection that never sent one. */
+  #namesFollower({ args, handler }: Failure): boolean {
+    if (args["id"] !== "0") return true;
+    return handler === undefined ? this.connected.has(0) : this.#learners.sidAt(handler) === 0;
+  }
+
+  /** A connection that timed out before it sent anything, as from telnet or a load balancer. */
+  #isIdleConnection({ entry, cause = "" }: LogRecord): boolean {
+    if (entry.kind !== "failure" || !failedBeforeSid(entry) || !/Read timed out/.test(cause)) return false;
+    // Only releases with a reliable stack trace use these words. With the others, the address must agree.
+    if (entry.args["text"]?.includes("in LearnerHandler")) return true;
+    const { handler } = entry as ThreadAwareEntry;
+    return handler !== undefined && this.connected.size > 0 && !this.#learners.hasSentId(handler);
+  }
+
+  /** Counts a lost connection if it never sent a sid. Its address decides, and the stack trace only if there is none. */
+  #countIfUnidentified(entry: Failure, evidence: Evidence): void {
+    const { handler } = entry;
+    const hasSentSid = handler === undefined ? !failedBeforeSid(entry) : this.#learners.hasSentId(handler);
+    if (hasSentSid) return;
+    const areSure = failedBeforeSid(entry) && (this.unidentifiedConnections?.areSure ?? true);
+    this.unidentifiedConnections = { ...countOccurrence(this.unidentifiedConnections, evidence), areSure };
+  }
+}
+
+/** Whether the stack trace shows that the other side had not sent its sid yet. This can be wrong up to ZooKeeper 3.4.3. */
+function failedBeforeSid({ args }: Failure): boolean {
+  return args["unnamed"] !== undefined;
 }
