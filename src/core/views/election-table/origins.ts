@@ -1,7 +1,25 @@
 /**
- * Finds where the table needs a row `zxid` or `epoch`, so that every number in a vote is given by the scenario, or stands
- * earlier in its candidate's column. If S4 votes with 1:0 in step 6 and got that zxid in step 4, step 4 ends with a row
- * that has 1:0 in the column of S4.
+ * Adds a row `zxid` or `epoch` wherever the reader would otherwise meet an unexplained number. The rule: every number
+ * in a vote is given by the scenario, or stands earlier in its candidate's column. With `--zxids 5,3,8`:
+ *
+ *                     S1        S2         S3
+ *    1. S3 fails      LOOKING   LOOKING    down
+ *      round 1        (1, 5)    (2, 3)     down    5 and 3 are given
+ *      …
+ *      S1 is elected  LEADING   FOLLOWING  down
+ *      zxid           1:0       5                  added for the votes below; no vote needs a value of S3
+ *    2. S2 fails      LEADING   down       down
+ *      2 s later      (1, 1:0)  down       down    1:0 is new
+ *    3. S2 is back    LOOKING   LOOKING    down
+ *      round 1        (1, 1:0)  (2, 5)     down    5 is new for S2
+ *
+ * `ColumnReader` reads each column from the top, and remembers the last value that it was shown. If the server then
+ * votes for itself with another value, a cell is missing. That cell goes:
+ *
+ * - below the last row of the step that changed the value, as here, or
+ * - directly above the vote, if the value changed in the vote's own step.
+ *
+ * A `moment` is an index into the trace's events.
  */
 
 import { sidsOf } from "../../lists.ts";
@@ -27,7 +45,7 @@ import { readDataRow, shownValueAt } from "./shown-values.ts";
 /** Where the rows of one field stand: below or above another row. */
 type Places = Record<"below" | "above", Map<Row, Place>>;
 
-/** A row shows the values of `sids` at the event index `moment`. */
+/** The row at this place shows the values that `sids` had at `moment`. Its other cells are empty. */
 interface Place {
   readonly moment: number;
   readonly sids: ReadonlySet<number>;
@@ -41,7 +59,10 @@ interface MissingCell {
   readonly row: Row;
 }
 
-/** The rows for the events from `from` up to `to`: a step, several hidden steps, or all that precedes "at first". */
+/**
+ * The rows for the moments from `from` up to `to`. A period is usually a step. Several hidden steps are one period, and
+ * so is all that precedes the row "at first".
+ */
 interface Period {
   readonly from: number;
   readonly to: number;
@@ -49,7 +70,7 @@ interface Period {
   readonly ownVotes: readonly OwnVote[];
 }
 
-/** A server's vote for itself, at the event index `moment`. Every other vote is a copy of such a vote. */
+/** A server's vote for itself. Every other vote is a copy of such a vote. */
 interface OwnVote {
   readonly sid: number;
   readonly moment: number;
@@ -65,16 +86,17 @@ export function addOriginRows(steps: readonly StepRows[], field: DataField, view
   if (field === "peerEpoch") placeGivenEpochs(rows, places, view);
   const wholeRows = new Set(steps.flatMap((step) => step.rows.filter((row) => needsWholeRow(field, row, step))));
 
-  // A new whole row can show a value that changes again before its server votes, so the table is read once more.
-  let count: number;
+  // A new whole row can show a value that changes again before its server votes. So read until no cell is added.
+  let cellsBefore: number;
   do {
-    count = countCells(places);
+    cellsBefore = countCells(places);
     const missing = allSids.flatMap((sid) => new ColumnReader(sid, places, field, view).findMissingCells(periods));
     for (const { sid, moment, side, row } of missing) {
-      const filled = places[side].get(row)?.sids ?? [];
-      places[side].set(row, { moment, sids: new Set(wholeRows.has(row) ? allSids : [...filled, sid]) });
+      const alreadyShown = places[side].get(row)?.sids ?? [];
+      const sids = wholeRows.has(row) ? allSids : [...alreadyShown, sid];
+      places[side].set(row, { moment, sids: new Set(sids) });
     }
-  } while (countCells(places) > count);
+  } while (countCells(places) > cellsBefore);
 
   return steps.map((step) => ({ ...step, rows: insertRows(step.rows, places, field, view) }));
 }
@@ -88,10 +110,13 @@ export function removeOriginRows(step: StepRows): StepRows {
   return { ...step, rows };
 }
 
-/** No vote shows its epoch, so the reader compares epochs in their row. Steps that are not shown may contain writes. */
+/** Whether an added row has the values of all servers, and not only those that later votes need. */
 function needsWholeRow(field: DataField, { cause }: Row, { segment }: StepRows): boolean {
-  if (parseStep(segment.step?.action).kind === "write") return true;
-  return field === "peerEpoch" || cause.kind === "left-out" || cause.kind === "first";
+  // No vote shows its epoch, so the reader compares epochs in their row.
+  if (field === "peerEpoch") return true;
+  // Steps that are not shown may contain writes.
+  if (cause.kind === "left-out" || cause.kind === "first") return true;
+  return parseStep(segment.step?.action).kind === "write";
 }
 
 function toPeriods(step: StepRows, view: ZooKeeperView): Period[] {
@@ -133,6 +158,7 @@ function joinsUnseen(sid: number, rows: readonly Row[], view: ZooKeeperView): bo
   return passedOver?.sid !== sid || passedOver.by === undefined;
 }
 
+/** The rows that the table has anyway, as after a write. */
 function findExistingPlaces(rows: readonly Row[], field: DataField, allSids: readonly number[]): Places {
   const below = new Map<Row, Place>();
   const sids = new Set(allSids);
@@ -162,8 +188,8 @@ class ColumnReader {
   readonly #missing: MissingCell[] = [];
   /** The periods above the one that is being read. */
   readonly #earlier: Period[] = [];
-  /** The moment of the column's last value, which the reader remembers. At 0, it is that of the scenario. */
-  #known = 0;
+  /** The moment of the last value that the column has shown. At 0, that is the scenario's value. */
+  #shownMoment = 0;
 
   constructor(sid: number, places: Places, field: DataField, view: ZooKeeperView) {
     this.#sid = sid;
@@ -181,6 +207,7 @@ class ColumnReader {
 
   #readPeriod(period: Period): void {
     const votes = period.ownVotes.filter(({ sid }) => sid === this.#sid);
+    // A vote without a row has no place above it, so only an earlier period can show its value.
     for (const { moment, row } of votes) if (!row) this.#showEarlierChange(moment, period);
     for (const row of period.rows) {
       this.#readDataRow(this.#places.above.get(row));
@@ -190,29 +217,34 @@ class ColumnReader {
   }
 
   #readDataRow(place: Place | undefined): void {
-    if (place?.sids.has(this.#sid)) this.#known = place.moment;
+    if (place?.sids.has(this.#sid)) this.#shownMoment = place.moment;
   }
 
   #readVote(moment: number, row: Row, period: Period): void {
     this.#showEarlierChange(moment, period);
     // A value that is still new has changed in the vote's own period.
-    if (this.#valueAt(moment) !== this.#valueAt(this.#known)) this.#show("above", row, row.moment);
+    if (this.#isNew(moment)) this.#addCell("above", row, row.moment);
   }
 
   /** If the value at `moment` is new to the reader and comes from an earlier period, that period ends with it. */
   #showEarlierChange(moment: number, current: Period): void {
+    if (!this.#isNew(moment)) return;
+    // Going backwards, the origin is the first period that began with another value, or has the last shown one.
     const value = this.#valueAt(moment);
-    if (value === this.#valueAt(this.#known)) return;
-    const isOrigin = ({ from }: Period) => from <= this.#known || this.#valueAt(from) !== value;
+    const isOrigin = ({ from }: Period) => from <= this.#shownMoment || this.#valueAt(from) !== value;
     if (isOrigin(current)) return;
     const origin = this.#earlier.findLast(isOrigin) ?? this.#earlier[0];
-    const last = origin && findLastStates(origin.rows);
-    if (last) this.#show("below", last, origin.to);
+    const lastRow = origin && findLastStates(origin.rows);
+    if (lastRow) this.#addCell("below", lastRow, origin.to);
   }
 
-  #show(side: keyof Places, row: Row, moment: number): void {
+  #isNew(moment: number): boolean {
+    return this.#valueAt(moment) !== this.#valueAt(this.#shownMoment);
+  }
+
+  #addCell(side: keyof Places, row: Row, moment: number): void {
     this.#missing.push({ sid: this.#sid, moment, side, row });
-    this.#known = moment;
+    this.#shownMoment = moment;
   }
 }
 
@@ -231,9 +263,11 @@ function insertRows(rows: readonly Row[], places: Places, field: DataField, view
     const row = attach(plain, places.below.get(plain));
     const above = places.above.get(plain);
     const previous = result.at(-1);
-    if (above === undefined) result.push(row);
-    else if (previous && previous.cause.kind !== "first" && !row.isFirstRound) {
-      result.splice(-1, 1, attach(previous, above), row);
+    if (above === undefined) {
+      result.push(row);
+    } else if (previous && previous.cause.kind !== "first" && !row.isFirstRound) {
+      result[result.length - 1] = attach(previous, above);
+      result.push(row);
     } else {
       const [states, votes] = separateVotes(row);
       result.push(attach(states, above), votes);
