@@ -56,6 +56,7 @@ test.each([
   "S1 is cut off from the leader and the other followers.",
   "S1 is cut off from the leader and everyone else.",
   "S3 is cut off from S1, and the rest.",
+  "S1 is cut off from the leader and the followers.",
   "1号与3号及其他节点断开。",
   // The second step would repair the first link.
   "S1 cannot reach S3. S2 cannot reach S3.",

@@ -229,6 +229,17 @@ test.each([
   expect(unreadable).toMatch(/currentEpoch (?:in the new folder\.|两个文件。)$/m);
 });
 
+test.each([
+  ["en", /\n\d\. Make the user that runs ZooKeeper the owner of dataLogDir/],
+  ["zh-CN", /\n\d\. .*dataLogDir.*chown/],
+] as const)("a second rebuild keeps its steps if one of them is its own, in %s", async (language, ownStep) => {
+  const cannotTruncate = logs([[0, "Unable to truncate /d/version-2/log.100000001"]]);
+  const { findings } = await diagnoseFiles({ ...disks(badEpoch, badEpoch, badEpoch), ...cannotTruncate });
+  const second = findings.find(({ kind }) => kind === "mishap") ?? expect.fail("the error of S1 is not reported");
+  expect(second.repairedInRebuild).toBe(true);
+  expect(describeFinding(second, diagnoseMessagesOf(language)).fix).toMatch(ownStep);
+});
+
 describe("if no data directory starts", () => {
   const faults = ["epoch", "checksum", "no-snapshot"] as const;
   const combinations = faults.flatMap((a) =>

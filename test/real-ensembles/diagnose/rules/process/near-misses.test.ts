@@ -82,7 +82,10 @@ const ready = (have: number) => {
   return { ensemble: { namespace: "", ready: have, of: 5, standing } };
 };
 testWording({ ...exits, ...ready(2) }, ["No client is served"], ready(3), ready(4));
-testWording({ ...exits, ...ready(3) }, ["The next failure stops"], ready(2), ready(4));
+const twoOfThreeGroups = { support: { unit: "groups", have: 2, need: 2, of: 3 }, mayFail: 0 } as const;
+const inGroups = { ensemble: { ...ready(3).ensemble, standing: twoOfThreeGroups } };
+testWording({ ...exits, ...ready(3) }, ["The next failure stops", "集群就停止服务"], ready(2), ready(4), inGroups);
+testWording({ ...exits, ...inGroups }, ["The next failure may stop", "集群就可能停止服务"], ready(3));
 testWording(finding("killed", { by: "uncalled" }), ["S1 cannot vote", "S1 不能投票"], { by: "memory" });
 testWording(exits, ["cannot vote while it is down"], { by: "memory" }, { restarts: 3 });
 testWording(finding("killed-by-hand", { port: 8080 }), ["the process that held port"], { port: null });
