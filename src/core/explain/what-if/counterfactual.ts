@@ -3,7 +3,7 @@
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { type ChangedElection, findChangedEarlierElection } from "./first-difference.ts";
 import type { ChangeFact, WhyNot } from "./results.ts";
-import type { WriteLoss } from "./write-losses.ts";
+import { countRefusedWrites, type RunWrites, type WriteLoss } from "./write-losses.ts";
 
 export interface Counterfactual {
   /** All changes, in `--what-if` syntax. */
@@ -16,6 +16,8 @@ export interface Counterfactual {
   readonly staysLeader: boolean;
   readonly earlierElection: ChangedElection | undefined;
   readonly lostWrites: WriteLoss | undefined;
+  /** Without these writes, a server that missed them is not behind. */
+  readonly refusedWrites: number;
 }
 
 /** The search for the text tries no more, which also makes it much faster. */
@@ -25,6 +27,7 @@ export const maxToldChanges = 2;
 export function findCounterfactual(
   { sid, before, loss, smallest }: WhyNot,
   view: ZooKeeperView,
+  writes: RunWrites,
 ): Counterfactual | undefined {
   if (smallest?.kind !== "found" || smallest.followersAhead) return undefined;
   const { text, changes, raisedLeader, lostWrites } = smallest;
@@ -46,6 +49,7 @@ export function findCounterfactual(
     // Other changes can move the steps, so that a number would be ambiguous.
     earlierElection: changes.every(isData) ? findChangedEarlierElection(before, after) : undefined,
     lostWrites,
+    refusedWrites: countRefusedWrites(writes, smallest.after.writes),
   };
 }
 

@@ -2,6 +2,7 @@ import type { Explanation } from "../../explain/explanation.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/what-if/first-difference.ts";
 import { finalLeaderOf } from "../../explain/what-if/first-difference.ts";
 import type { ExplainedRun, WhatIf } from "../../explain/what-if/results.ts";
+import { countRefusedWrites } from "../../explain/what-if/write-losses.ts";
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
 import { groupBy, maxOf } from "../../lists.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
@@ -23,6 +24,7 @@ export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] 
   const changes = whatIf.changes.map((change) =>
     describeChange(change, undefined, before.explanation, messages.whatIf),
   );
+  const refused = countRefusedWrites(before.writes, after.writes);
   const fits = text.length <= maxHeadingLength;
   const originalColumn = columnOf(before, messages);
   const changedColumn = columnOf(after, messages);
@@ -39,6 +41,7 @@ export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] 
       tone: "strong",
     },
     ...(lostWrites ? [{ kind: "line", text: messages.whatIf.lostWrites(lostWrites), tone: "bad" } as const] : []),
+    ...(refused > 0 ? [{ kind: "line", text: messages.whatIf.refusedWrites(refused) } as const] : []),
     ...sameLeaderTexts(before, after, messages).map((text): Block => ({ kind: "line", text })),
     { kind: "table", table: { head: ["", asItIs, fits ? changed(text) : long], rows, flexible: undefined } },
     { kind: "line", text: divergenceText(parting, before.explanation, messages) },

@@ -58,6 +58,7 @@ async function checkHypotheses(text: string, flags: readonly string[], sid: numb
     else if (/would be lost|^但会丢失/.test(sentence)) await checkLoss(sentence, continued);
     else if (/would have (?:won|stayed)|^假如/.test(sentence)) whatIf = await checkCounterfactual(sentence, text, sid);
     else if (/would have been lost|那样会丢失/.test(sentence)) expect(whatIf?.lostWrites).toBeDefined();
+    else if (/would have been refused|会被拒绝/.test(sentence)) await checkRefusal(sentence, text, flags);
     else await checkEarlierElection(sentence, text, flags);
   }
   return hypotheses.length;
@@ -67,6 +68,26 @@ async function checkHypotheses(text: string, flags: readonly string[], sid: numb
 async function checkLoss(sentence: string, flags: readonly string[]) {
   const [headline] = (await print(["simulate", ...flags], "en")).split("\n");
   expect(headline).toMatch(new RegExp(`\\b${/\d+/.exec(sentence)} acknowledged writes? .*lost`));
+}
+
+/** "In that run, 2 writes would have been refused." The changed run is told in flags, and its proposals are counted. */
+async function checkRefusal(sentence: string, text: string, flags: readonly string[]) {
+  const countAccepted = async (story: readonly string[]) => {
+    const lines = (await run(["simulate", ...story, "--json"])).out.trimEnd().split("\n");
+    const proposals = lines.map((line) => JSON.parse(line)).filter(({ type }) => type === "propose");
+    return proposals.reduce((sum, { count }) => sum + count, 0);
+  };
+  const change = /--what-if "(.*)"/.exec(text)?.[1] ?? "";
+  const count = Number(/\d+/.exec(sentence));
+  expect(await print(["explain", ...flags, "--what-if", change], "en")).toMatch(`${count} writes would be refused`);
+  expect(await countAccepted(flags)).toBeGreaterThanOrEqual(count);
+  // Flags cannot tell every change.
+  const [, sid] = /^(\d)\.down$/.exec(change) ?? [];
+  if (sid === undefined || !flags.includes("--leader")) return;
+  const { setup, steps } = splitFlags(flags);
+  const kept = steps.filter((step) => !new RegExp(`^--(fail|start|pause|resume) ${sid}$`).test(step));
+  const changed = [...setup, "--fail", sid, ...toFlags(kept)];
+  expect((await countAccepted(flags)) - (await countAccepted(changed))).toBe(count);
 }
 
 /** "Step 2 would have elected S1, not S2." Any other hypothesis fails here, until this file learns to run it. */
@@ -119,6 +140,7 @@ test(
 
 test.each([
   ["--servers 3 --leader 3 --fail 1 --write 2 --fail 2,3 --wipe 2 --start 1", 2, "would be lost"],
+  ["--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --fail 3 --heal", 5, "2 writes would have been refused"],
   ["--zxid 8,8,9 --start 1,3,2", 2, "would have been lost"],
   ["--servers 3 --start 1+2+3 --fail 3", 1, "would have elected"],
 ])("a hypothesis that few stories reach comes true: %s --why-not %i says %j", async (steps, sid, words) => {
