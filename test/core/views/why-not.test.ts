@@ -58,14 +58,31 @@ test.each([
   ],
   [
     "--servers 3 --leader 3 --partition 3/1,2 --heal --why-not 3",
-    `S3 was cut off when S2 was elected in step 1: its side of the network had only 1 of 3 votes. S3 now follows S2. ${stays}`,
+    `S3 was the leader, but was cut off in step 1. Its side of the network had only 1 of 3 votes when S2 was elected. S3 now follows S2. ${stays}`,
+  ],
+  [
+    "--servers 5 --leader 5 --partition 4,5/1,2,3 --why-not 5",
+    /^S5 was the leader, but was cut off in step 1\. .* If the network healed now, S3 would stay the leader\.$/,
+  ],
+  [
+    "--servers 5 --leader 5 --partition 4,5/1,2,3 --why-not 4",
+    /^S4 was cut off when S3 was elected: its side .* If the network healed now, S3 would stay the leader\./,
+  ],
+  // S3 led earlier, but was a follower when it was paused.
+  ["--servers 5 --leader 3 --fail 3 --start 3 --pause 3 --fail 5 --why-not 3", /^S3 was paused when S4 was elected/],
+  [
+    "--servers 3 --leader 3 --fail 1 --pause 3 --why-not 3",
+    /^S3 was the leader, but was paused in step 2\. There is no leader\..* If S3 continued now, S3 would win\./,
   ],
   [
     "--servers 3 --leader 3 --pause 3 --why-not 3",
-    "S3 was paused when S2 was elected, so the others got no vote from it.",
+    "S3 was the leader, but was paused in step 1. S2 was elected without it. If S3 continued now, S2 would stay the leader.",
   ],
-  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /no vote from it\. S3 now follows S2\. A leader stays/],
-  ["--servers 3 --leader 3 --pause 3 --resume 3 --pause 3 --why-not 3", /no vote from it\.$/],
+  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /without it\. S3 now follows S2\. A leader stays/],
+  [
+    "--servers 3 --leader 3 --pause 3 --resume 3 --pause 3 --why-not 3",
+    /without it\. If S3 continued now, S2 would stay/,
+  ],
   ["--servers 3 --leader 3 --fail 1,2 --fail 3 --why-not 3", /^S3 is down: it failed in step 2\. There is no leader/],
   // Starting S1 would elect S1.
   ["--zxid 9,5,1 --down 1,3 --why-not 2", /are needed\. If S3 started now, S2 would win\./],
@@ -90,7 +107,10 @@ test.each([
     /S2 would have won if it had not failed\.$/,
   ],
   ["--servers 3 --leader 2 --fail 3 --fail 2 --partition 1/2,3 --why-not 1", /If S2 started now, there would still/],
-  ["--zxid 9,9,5 --leader 2 --fail 2 --pause 1 --start 2 --partition 2/1,3 --why-not 1", /If S1 resumed now, S3 would/],
+  [
+    "--zxid 9,9,5 --leader 2 --fail 2 --pause 1 --start 2 --partition 2/1,3 --why-not 1",
+    /If S1 continued now, S3 would/,
+  ],
   ["--servers 5 --start 1 --why-not 1", /are needed\. If S2 started now, there would still be no leader\.$/],
   [
     "--servers 4 --observers 4 --why-not 4",

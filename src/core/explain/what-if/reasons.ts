@@ -24,6 +24,12 @@ export type Absence =
   /** "stopped": the server exited by itself. */
   | { readonly how: "failed" | "stopped"; readonly step: number; readonly wasLeader: boolean };
 
+/** The step that paused a leader, or cut it off. */
+export interface Isolation {
+  readonly how: "paused" | "cut-off";
+  readonly step: number;
+}
+
 export type Reason =
   // At the end of the run.
   | { readonly kind: "down"; readonly absence: Absence }
@@ -37,7 +43,10 @@ export type Reason =
   | { readonly kind: "leader-stays" }
   // Earlier.
   | { readonly kind: "lost-majority"; readonly step: number }
+  | { readonly kind: "led-until"; readonly isolation: Isolation }
   | { readonly kind: "elected-without" | "was-paused" | "was-cut-off" | "outvoted"; readonly election: LastElection }
+  /** What "was-cut-off" adds to "led-until". */
+  | { readonly kind: "had-minority"; readonly election: LastElection }
   | { readonly kind: "too-late"; readonly absence: Absence; readonly election: LastElection }
   | { readonly kind: "origin"; readonly value: DecidingValue }
   /** `Loss` says it all. "worse-vote" follows another reason. */
@@ -83,6 +92,8 @@ function explainNoLeader(sid: number, answer: Extract<Answer, { kind: "none" }>,
   const sids = answer.up.filter((voter) => view.servers.of(voter, end)?.presence === "paused");
   if (sids.length === 0) return reasons;
   const paused: Reason = { kind: "paused", sids };
+  const isolation = findIsolationAsLeader(sid, end, timeline);
+  if (isolation?.how === "paused") return [{ kind: "led-until", isolation }, ...reasons, paused];
   return sids.includes(sid) ? [paused, ...reasons] : [...reasons, paused];
 }
 
@@ -105,6 +116,12 @@ function explainElection(
   }
   // The lesson is about the new leader. On its own, it would seem to be about a server that led before.
   const rejoined: Reason[] = isFollowing ? [{ kind: "follows", leader: election.leader }, ...stays] : [];
+  const isolation = isOutvoted(loss) ? undefined : findIsolationAsLeader(sid, decision.index, timeline);
+  if (isolation) {
+    const kind = loss.detail === "side" ? "had-minority" : "elected-without";
+    const step = election.step === isolation.step ? undefined : election.step;
+    return [{ kind: "led-until", isolation }, { kind, election: { ...election, step } }, ...rejoined];
+  }
   if (loss.how === "pause") return [{ kind: "was-paused", election }, ...rejoined];
   if (loss.detail === "side") return [{ kind: "was-cut-off", election }, ...rejoined];
   if (!isOutvoted(loss)) return [{ kind: "loss" }];
@@ -113,6 +130,20 @@ function explainElection(
   const value = isFromNoWrite ? findOrigin(criterion, decision, view) : undefined;
   const outvoted: Reason = { kind: "outvoted", election };
   return value ? [outvoted, { kind: "origin", value }] : [outvoted];
+}
+
+/** Undefined unless the server has been paused or cut off from the time when it led until `moment`. */
+function findIsolationAsLeader(sid: number, moment: number, { view }: Timeline): Isolation | undefined {
+  const findHow = (index: number): Isolation["how"] | undefined => {
+    const status = view.servers.of(sid, index);
+    if (status?.presence === "paused") return "paused";
+    return status?.isCutOff ? "cut-off" : undefined;
+  };
+  if (!findHow(moment)) return undefined;
+  const step = view.steps.findLast(({ from }) => from < moment && !findHow(from));
+  if (!step || view.servers.of(sid, step.from)?.state !== "LEADING") return undefined;
+  const how = findHow(step.from + 1);
+  return how && { how, step: step.number };
 }
 
 /** Undefined if the server is running at `moment`, even if it is paused. */

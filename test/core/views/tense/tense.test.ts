@@ -14,7 +14,7 @@ async function print(words: readonly string[], language: string): Promise<string
   return (await run([...words, "--lang", language, "--format", "markdown"])).out.replaceAll("**", "");
 }
 
-const stepFlags = { started: "--start", 启动: "--start", resumed: "--resume", 让: "--resume" };
+const stepFlags = { started: "--start", 启动: "--start", continued: "--resume", 让: "--resume" };
 
 /** "If S3 started now, S1 would win." Returns the flags of that run. */
 async function checkNextStep(condition: string, outcome: string, flags: readonly string[], now: Ending) {
@@ -141,6 +141,8 @@ test(
 test.each([
   ["--servers 3 --leader 3 --fail 1 --write 2 --fail 2,3 --wipe 2 --start 1", 2, "would be lost"],
   ["--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --fail 3 --heal", 5, "2 writes would have been refused"],
+  ["--servers 5 --leader 5 --partition 4,5/1,2,3", 5, "If the network healed now"],
+  ["--servers 3 --leader 3 --pause 3", 3, "If S3 continued now"],
   ["--zxid 8,8,9 --start 1,3,2", 2, "would have been lost"],
   ["--servers 3 --start 1+2+3 --fail 3", 1, "would have elected"],
 ])("a hypothesis that few stories reach comes true: %s --why-not %i says %j", async (steps, sid, words) => {
