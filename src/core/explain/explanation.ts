@@ -252,7 +252,7 @@ export interface Loss extends OfServer {
   readonly how?: "partition" | "link" | "pause" | "loss" | "away";
   /** A more precise reason than `criterion` and `how`, if there is one. */
   readonly detail?: LossDetail;
-  /** The servers on this server's side of a partition, and their votes. Present only if `detail` is "side". */
+  /** The running servers on this server's side of a partition, and their votes. Only if `detail` is "side". */
   readonly side?: { readonly sids: readonly number[]; readonly support: Support };
 }
 
@@ -283,6 +283,8 @@ export type LossDetail =
   | "led"
   /** The server is one of several that are LEADING at the end. */
   | "leading"
+  /** The logs show the server's vote only after the election, and not what the server did until then. */
+  | "seen-late"
   /** The server is FOLLOWING at the end, and its initial vote could not be compared with the winner's. */
   | "follower"
   /** The server is still LOOKING at the end. */

@@ -70,6 +70,8 @@ export function describeLoss(
     case "unknown":
       // Even without an initial vote, the trace may have later votes of these servers.
       return own.length > 0 ? "the trace does not show the reason" : `the trace shows too little about ${them}`;
+    case "seen-late":
+      return `the logs show ${their} ${pluralForm(sids, "vote", "votes")} only after the election`;
     case "looking":
       return "still LOOKING when the trace ends";
     case "follower":

@@ -66,6 +66,8 @@ export function describeLoss(
       return "票数不够";
     case "unknown":
       return own.length > 0 ? "从 trace 看不出原因" : "trace 中相关的记录太少";
+    case "seen-late":
+      return "选举结束之后，日志里才出现其选票";
     case "looking":
       return "trace 结束时仍处于 LOOKING";
     case "follower":

@@ -123,3 +123,9 @@ test("Markdown has a table, and the command as code", async () => {
   const why = await run(["explain", "five-server-restart", "--why-not", "4", "-f", "markdown"]);
   expect(why.out).toContain('```sh\nzk-elect explain five-server-restart --what-if "4.zxid=8"\n```\n');
 });
+
+test("an election after a heal takes the time from the heal to the decision", async () => {
+  const flags = "--servers 5 --leader 3 --partition 1,2,3/4,5 --fail 3 --heal".split(" ");
+  expect((await run(["explain", ...flags])).out).toMatch(/heals\.\n.*\+202 ms +S5 has had a quorum/s);
+  expect((await run(["explain", ...flags, "--what-if", "2.down"])).out).toMatch(/ms +. 202 +. 202 /);
+});

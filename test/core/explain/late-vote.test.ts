@@ -35,7 +35,11 @@ describe.each([
   test("is not said to have no vote if it votes after the decision", async () => {
     const text = await explain(...withoutS2, vote(603, 2, 2, 2, "FOLLOWING"), vote(603.002, 2, 2, 3, "FOLLOWING"));
     expect(text).toContain("A vote arrives from S2, for itself: (sid, zxid) = (2, 4)");
-    expect(text).toContain("S2 the trace does not show the reason");
+    expect(text).toContain("S2 the logs show its vote only after the election");
+  });
+
+  test("is not called late for a vote that begins a newer election", async () => {
+    expect(await explain(...withoutS2, vote(603, 3, 2, 2, "FOLLOWING"))).not.toContain("only after the election");
   });
 
   test("has its late vote compared with the winner's in JSON", async () => {
@@ -50,7 +54,7 @@ describe.each([
       "zoo.cfg": cfg([1, 2, 3]),
     };
     const { out } = await run(["explain", "zk1.log", "zoo.cfg", "--lang", "zh"], { files });
-    expect(out).toMatch(/S2 +从 trace 看不出原因/);
+    expect(out).toMatch(/S2 +选举结束之后，日志里才出现其选票/);
   });
 
   test("gets no reason if no vote arrives", async () => {

@@ -219,8 +219,8 @@ export const lossChecks: Record<LossReason, (loser: Loser) => boolean> = {
   },
   uncounted: isMissed,
   partition: ({ sid, winner, at }) => at.isPartitioned(sid, winner),
-  side: ({ sid, raw, at, claim: { side } }) => {
-    const sids = raw.sids.filter((other) => !at.isPartitioned(sid, other));
+  side: ({ sid, at, claim: { side } }) => {
+    const sids = at.running.filter((other) => !at.isPartitioned(sid, other));
     return !!side && !at.isQuorum(sids) && show([side.support]) === show([at.count(sids)]);
   },
   link: ({ sid, winner, at }) => at.isCut(sid, winner),
@@ -240,6 +240,8 @@ export const lossChecks: Record<LossReason, (loser: Loser) => boolean> = {
     return raw.result.leader === null && end.state(sid) !== "DOWN" && (raw.isLog || !hasQuorum);
   },
   looking: ({ sid, end }) => end.state(sid) === "LOOKING",
+  "seen-late": ({ sid, raw, at, end }) =>
+    raw.isLog && (raw.last("vote", sid, end.line)?.line ?? 0) > at.line && at.state(sid) !== "LOOKING",
   follower: ({ sid, end }) => end.state(sid) === "FOLLOWING",
   "no-election": ({ decision, raw }) => decision === undefined && (raw.isLog || raw.result.leader !== null),
   // A simulation shows every vote that was cast.

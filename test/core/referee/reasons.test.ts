@@ -6,6 +6,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import type { Obstacle } from "../../../src/core/trace/trackers/stuck-servers.ts";
 import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
+import { type LogEntry, logOf } from "../../real-ensembles/diagnose/support/log-builder.ts";
 import { logsOf, textOf, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { listUnionMembers } from "../../support/union-members.ts";
@@ -44,6 +45,26 @@ const withPromotion: Run = async () => {
   return lines.toSpliced(-1, 0, { type: "members", t: result.t, voters: result.servers.map(({ sid }) => sid) });
 };
 
+/** Only S1 has a log, and it hears from S2 half a minute after the election. */
+const lateVoter: Run = async () => {
+  const vote = (seconds: number, from: number, leader: number, myState = "LOOKING"): LogEntry => [
+    seconds,
+    `Notification: my state:${myState}; n.sid:${from}, n.state:LOOKING, n.leader:${leader}, n.round:0x1, n.peerEpoch:0x2, n.zxid:0x200000006, message format version:0x2, n.config version:0x0`,
+  ];
+  const log = logOf(
+    1,
+    [0, "LOOKING"],
+    [0, "New election. My id = 1, proposed zxid=0x200000006"],
+    vote(0.01, 1, 1),
+    vote(4, 3, 3),
+    vote(4.01, 1, 3),
+    [4.22, "FOLLOWING"],
+    vote(31, 2, 2, "FOLLOWING"),
+    vote(31.01, 2, 3, "FOLLOWING"),
+  );
+  return (await traceLogs({ "1.log": log })).lines;
+};
+
 const cutFollower = led(5, 5, cut(5, 1));
 const loneVoter = led([{ sid: 1 }, { sid: 2 }, { sid: 3 }, { sid: 4, role: "observer" }], 3, { fail: [2, 3] });
 
@@ -70,13 +91,14 @@ const losses: Record<LossReason, readonly [sid: number, run: Run, wrong: LossRea
       servers: 5,
       steps: [
         { start: [5] },
+        { pause: [5] },
         {
           partition: [
             [1, 2, 3],
-            [3, 4, 5],
+            [4, 5],
           ],
         },
-        { start: [1, 2] },
+        { start: [1, 2, 3] },
       ],
     }),
     "link",
@@ -95,6 +117,7 @@ const losses: Record<LossReason, readonly [sid: number, run: Run, wrong: LossRea
   leading: [5, run({ servers: 5, leader: 5, steps: [{ pause: [5] }, { resume: [5], for: 0 }] }), "down"],
   short: [1, loneVoter, "sid"],
   looking: [2, run({ servers: 3, steps: [{ start: [1, 2], for: 100 }] }), "short"],
+  "seen-late": [2, lateVoter, "uncounted"],
   follower: [1, recording("three-confluent", "odd logs cut"), "looking"],
   "no-election": [1, cutFollower, "short"],
   unknown: [2, recording("3.5.8-seq3-leader-killed", "all logs cut"), "sid"],

@@ -174,3 +174,9 @@ test("the text skips the changes that it would not tell, and the JSON still find
   expect(short.count).toBeLessThan(deep.count / 2);
   expect(JSON.parse(deep.text).whyNot.smallest.changes).toHaveLength(4);
 });
+
+test.each(["--fail 6", "--pause 6"])("after %s, that server has no vote on its side of the network", async (step) => {
+  const text = await ask(`--servers 6 --leader 6 ${step} --partition 1,2,3/4,5,6`);
+  expect(text).toContain("S1, S2, S3 their side of the network has only 3 of 6 votes");
+  expect(text).toContain("S4, S5 their side of the network has only 2 of 6 votes");
+});

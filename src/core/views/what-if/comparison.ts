@@ -153,14 +153,19 @@ function roundsText({ explanation: { answer, parts }, result }: ExplainedRun): s
   return String(maxOf(own.map(({ round }) => round)));
 }
 
-/** From the first server becoming LOOKING to the leader's decision. */
+/**
+ * From the first server becoming LOOKING to the leader's decision. If the leader was LOOKING before its step, such as a
+ * heal, the time counts from the start of that step.
+ */
 function msText({ answer, parts }: Explanation): string {
   if (answer.kind !== "elected") return none;
   const part = parts.find(({ facts }) =>
     facts.some((fact) => fact.kind === "decided" && fact.sid === answer.leader && fact.t === answer.t),
   );
-  const began = (part?.facts ?? []).flatMap((fact) => (fact.kind === "looking" ? [fact.t] : []));
-  return part ? String(answer.t - Math.min(...began, answer.t)) : none;
+  if (!part) return none;
+  const looking = factsOfKind(part.facts, "looking").filter(({ t }) => t <= answer.t);
+  const wasWaiting = looking.every(({ sid }) => sid !== answer.leader);
+  return String(answer.t - (wasWaiting ? part.start : Math.min(...looking.map(({ t }) => t))));
 }
 
 function stateRows({ servers }: ExplainedRun["result"], { tables, whatIf }: WhyNotMessages): [string, string][] {
