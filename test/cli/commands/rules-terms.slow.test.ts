@@ -321,23 +321,24 @@ test("a common misunderstanding can answer a question", async () => {
   );
 });
 
-/** Questions without an exact answer. Each row starts with the ids of the terms that are shown as the nearest match. */
-const questionsWithoutExactAnswer: readonly (readonly [ids: string, ...phrases: readonly string[]])[] = [
-  ["leader", "how do I restart the leader", "怎么重启 leader"],
-  ["session", "How long does a session last?"],
-  ["election", "Does leader election use TCP or UDP?"],
-  ["controller ISR", "How long does Kafka elect?"],
-];
+test.each([
+  ["how do I restart the leader", "leader"],
+  ["怎么重启 leader", "leader"],
+  ["How long does a session last?", "session"],
+  ["Does leader election use TCP or UDP?", "election"],
+  ["How long does Kafka elect?", "controller"],
+  ["4台和3台哪个更可靠", "server"],
+])("%s has no sure answer, and gets at most three titles, among them that of %s", async (phrase, id) => {
+  const { out, code } = await run(["rules", phrase]);
+  expect([code, out.split("\n")[0]]).toEqual([0, "No sure answer. One of these may be your question"]);
+  const titles = out.match(/zk-elect rules \S+/g) ?? [];
+  expect(titles).toContain(`zk-elect rules ${id}`);
+  expect(titles.length).toBeLessThanOrEqual(3);
 
-test.each(
-  questionsWithoutExactAnswer,
-)("%s is shown as the closest match, not as an answer", async (ids, ...phrases) => {
-  for (const phrase of phrases) {
-    const { out } = await run(["rules", phrase]);
-    expect(out.split("\n")[0], phrase).toBe("Nearest match (it may not cover your whole question):");
-    const { terms: found, nearest } = (await lookUpTerm(phrase)) as LookupResult & { nearest?: true };
-    expect([found.map(({ id }) => id).join(" "), nearest], phrase).toEqual([ids, true]);
-  }
+  const found = JSON.parse((await run(["rules", phrase, "--json"])).out);
+  const answered = [found.terms, found.questions, found.misunderstandings, found.myths].flat();
+  expect(found.nearest).toBe(true);
+  expect(answered.map((entry) => `zk-elect rules ${entry.id}`)).toContain(found.related[0].command);
   expect((await lookUpTerm("What is a session?")) as object).not.toHaveProperty("nearest");
 });
 
@@ -357,7 +358,7 @@ test.each(sample(languages, 1))("in %s, each other match names a command that sh
   expect(matches.size).toBeGreaterThan(20);
   for (const [command, heading] of matches) {
     const { out } = await run([...argumentsOf(command), "--lang", lang]);
-    expect(out, command).toContain(heading.replace(/^.*["“「](.*)["”」]$/, "$1"));
+    expect(out, command).toContain(heading.replace(/^.*["“「](.*)["”」].*$/, "$1"));
   }
 });
 

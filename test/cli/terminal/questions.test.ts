@@ -9,6 +9,25 @@ const packed = (text = "") => text.replace(/\s/g, "");
 const explain = async (flags: string) =>
   packed((await run(`explain ${flags}`.split(" "))).out.replace(/^ +zk-elect .*/m, ""));
 
+const menuPrompt = /(?:Pick a number|请输入编号).*$/;
+
+/** The titles of the menu on a screen. */
+function listEntries(screen = ""): string[] {
+  const menu = menuPrompt.test(screen) ? (screen.split("\n\n").at(-2) ?? "") : "";
+  return [...menu.matchAll(/^ +\d\. (.*(?:\n {7}.*)*)/gm)].map(([, title = ""]) => title.replace(/\n +/g, " "));
+}
+
+/** Asks at the last row, and picks the entry with that title. Returns the screen with its answer. */
+async function pick(flags: string, line: string, title: string): Promise<string> {
+  const command = `simulate ${flags} --play`;
+  const [, , menu = ""] = await typeLines(command, ["99", line]);
+  expectToFit(menu);
+  const entries = listEntries(menu);
+  expect(entries).toContainEqual(expect.stringContaining(title));
+  const number = entries.findIndex((entry) => entry.includes(title)) + 1;
+  return (await typeLines(command, ["99", line, String(number)]))[3] ?? "";
+}
+
 test.each([
   ["why", "--brief"],
   ["Why?", "--brief"],
@@ -25,7 +44,8 @@ test.each([
   ["有没有leader", "--brief --lang zh-CN"],
   ["现在的leader是哪一台？", "--brief --lang zh-CN"],
   ["为什么5号不是leader？", "--why-not 5 --lang zh-CN"],
-  ["S5怎么了", "--why-not 5 --lang zh-CN"],
+  ["为什么是2号而不是4号", "--why-not 4 --lang zh-CN"],
+  ["Who leads now, and why?", "--brief"],
   ["服务器4怎么没当选", "--why-not 4 --lang zh-CN"],
   ["why not S4 ?", "--why-not 4"],
   ["为什么", "--brief --lang zh-CN"],
@@ -35,7 +55,7 @@ test.each([
   const lang = / --lang .*/.exec(flags)?.[0] ?? "";
   const [, last = "", answered = "", next] = await typeLines(`simulate --play${lang}`, ["5", line, "b"]);
   expect(packed(answered)).toContain(await explain(`five-server-restart ${flags}`));
-  expect(answered).not.toMatch(/--what-if|Nearest match|最接近/);
+  expect(answered).not.toContain("--what-if");
   expect(answered.split("\n").at(-1)).toBe(last.split("\n").at(-1));
   expectToFit(answered);
   expect(next).toMatch(/Row 4 of|第 4\//);
@@ -59,40 +79,99 @@ test("a question at the result keeps the prompt, and is not about a later expect
 });
 
 test.each([
-  ["five-server-restart", "why did S3 fail", "--why-not 3"],
-  ["five-server-cold-start", "S5 has the biggest id, so why isn't it the leader?", "--why-not 5"],
-  ["five-server-restart", "why not 1,4", "--why-not 1"],
-  ["five-server-restart", "why 10 s later?", "--brief"],
-  ["five-server-restart", "why did the leader give up?", "--brief"],
-  ["five-server-restart", "what is the zxid of S4?", "--why-not 4"],
-  ["five-server-restart", "what just happened?", "--brief"],
-  ["five-server-restart", "what happens if S3 comes back?", "--why-not 3"],
-  ["five-server-restart", "what if S3 had not failed?", "--why-not 3"],
-  ["five-server-restart", "who was the leader?", "--brief"],
-  ["five-server-restart", "谁输了", "--brief"],
-  ["five-server-restart", "why was S3 elected?", "--why-not 3"],
-  ["five-server-restart", "为什么3号赢了", "--why-not 3"],
-  ["five-server-restart", "why did S2 lose?", "--brief"],
-  ["five-server-restart", "why is there no leader?", "--brief"],
-  ["five-server-restart", "S1选了谁", "--why-not 1"],
-  ["five-server-restart", "will S3 be the leader again?", "--why-not 3"],
-  ["five-server-restart", "which server has no leader?", "--brief"],
-  ["grow-badly", "why not 2", "--brief"],
-  ["grow-badly", "who leads?", "--brief"],
-  ["raft-leader-fails", "why not 4", "--brief"],
-])("in %s, %s gets explain %s, and is told that this may not be its answer", async (name, line, flags) => {
-  const [, , answered] = await typeLines(`simulate ${name} --play`, ["99", line]);
-  const doubt = packed("Nearest match (it may not cover your whole question):");
-  expect(packed(answered)).toContain(doubt + (await explain(`${name} ${flags}`)));
+  ["five-server-restart", "why did S3 fail", "Why is S3 not the leader?", "--why-not 3"],
+  ["five-server-cold-start", "S5 has the biggest id, so why isn't it the leader?", "Why is S5 not", "--why-not 5"],
+  ["five-server-restart", "what if S3 had not failed?", "Why is S3 not the leader?", "--why-not 3"],
+  ["five-server-restart", "who was the leader?", "Who leads now", "--brief"],
+  // These assume another result, so they may be about an earlier election.
+  ["five-server-restart", "why was S3 elected?", "Why is S3 not the leader?", "--why-not 3"],
+  ["five-server-restart", "为什么3号赢了", "Why is S3 not the leader?", "--why-not 3"],
+  ["five-server-restart", "why did S2 lose?", "Why is S2 the leader?", "--brief"],
+  ["five-server-restart", "why did S4 beat S2", "Why is S4 not the leader?", "--why-not 4"],
+  ["five-server-restart", "why does S4 follow S1?", "Why is S4 not the leader?", "--why-not 4"],
+  ["five-server-restart", "why is there no leader?", "Who leads now", "--brief"],
+  ["grow-badly", "why not S2", "Who leads now", "--brief"],
+  ["raft-leader-fails", "why not S4", "Who leads now", "--brief"],
+])("in %s, %s gets a menu, in which %s gives explain %s", async (name, line, title, flags) => {
+  expect(packed(await pick(name, line, title))).toContain(await explain(`${name} ${flags}`));
 });
 
+const paused = "--servers 3 --leader 3 --pause 3";
+const healed = "--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --fail 3 --heal";
+
 test.each([
-  ["what is an internal vote?", "Best match"],
-  ["为什么每台服务器一开始都投给自己？", "Nearest match"],
-])("a definition is a sure answer only if the question does not ask why: %s", async (line, heading) => {
-  const [, , answered] = await typeLines("simulate --play", ["5", line]);
-  expect(answered).toContain(heading);
-  expect(packed(answered)).toContain(packed("starts by voting for itself"));
+  [paused, "why did the election take so long?", "Why 10 s later?", "timed out waiting for S3"],
+  [paused, "what does the star mean?", "vote for another server", "S1 changed its vote to S2"],
+  [`${paused} --lang zh-CN`, "为什么要等10秒", "为什么是 10 秒后", "syncLimit"],
+  [healed, "how did S5 get the writes?", "get the data", "Step 4: S4 and S5 lacked the writes"],
+  [healed, "how many servers can fail?", "When is the service available?", "More: zk-elect rules service"],
+  ["five-server-restart", "where does the 207 ms come from?", "How long could clients", "207 ms"],
+  ["five-server-cold-start", "S4的zxid为什么比leader还大", "end in :0", "S4 joined S3 late"],
+  ["--servers 3 --leader 3 --fail 2,3", "现在还能写吗", "Can clients read and write now?", "lients can"],
+  ["five-server-restart", "为什么每台服务器一开始都投给自己？", "internal vote", "starts by voting for itself"],
+  ["five-server-restart", "is a vote a ballot?", 'What does "vote" mean?', "a proposal for who should lead"],
+  ["five-server-restart", "does the observer see the epoch?", '"observer" and "epoch"', "one leader's time in office"],
+])("in %s, %s gets a menu, in which %s gives: %s", async (flags, line, title, text) => {
+  expect(packed(await pick(flags, line, title))).toContain(packed(text));
+});
+
+test("a question on writes gets the notes of the run first, and the general answer only without such notes", async () => {
+  const [, , withWrites] = await typeLines(`simulate ${healed} --play`, ["99", "can data be lost?"]);
+  expect(listEntries(withWrites)[0]).toBe("What happened to the writes in this run?");
+  expect(listEntries(withWrites)).toContain("Can an acknowledged write be lost?");
+  const [, , without] = await typeLines(`simulate ${paused} --play`, ["99", "can data be lost?"]);
+  expect(without).toContain("Best match:\nCan an acknowledged write be lost?");
+});
+
+test("a next step runs only when it is picked, and Enter only closes the menu", async () => {
+  const question = "what if S2 fails?";
+  const lines = ["99", question, "", question, "9", "1"];
+  const [, last, menu, closed, , refused, picked] = await typeLines(`simulate ${paused} --play`, lines);
+  expect(listEntries(menu)[0]).toBe('What if S2 fails now? (runs "fail 2")');
+  expect(closed).toBe(last);
+  expect(refused).toMatch(/^The list has no such number/);
+  expect(picked).toContain("2. S2 fails");
+});
+
+test.each(
+  sample(
+    ["en", "zh-CN"].flatMap((lang) =>
+      [paused, "--servers 3 --leader 3 --fail 3 --start 3", "late-joiner", "partition"].map(
+        (flags) => `${flags} --lang ${lang}`,
+      ),
+    ),
+  ),
+)("in simulate %s, each question that the notes or the menu print is answered at once", async (flags) => {
+  const notes = (await run(`simulate ${flags} --format markdown`.split(" "))).out.replace(/^\|.*/gm, "");
+  const inNotes = notes.match(/Why [^?]*\?|(?:选举时 |当时 )?(?:S\d )?(?:的 \w+ 更大，)?为什么[^？]*？/g) ?? [];
+  expect(inNotes).not.toEqual([]);
+  const [, , help] = await typeLines(`simulate ${flags} --play`, ["99", "?"]);
+  for (const question of [...inNotes, ...listEntries(help).filter((title) => /[?？]$/.test(title))]) {
+    const [, , answered = ""] = await typeLines(`simulate ${flags} --play`, ["99", question]);
+    expect(answered, question).toMatch(/\n\n(?:Row |第 ).*$/);
+  }
+});
+
+test("no entry gives away a row that is not shown yet", async () => {
+  const lines = [
+    "?",
+    "did S2 win?",
+    "is S1 the leader?",
+    "who changed votes, and how long?",
+    "what if the leader dies?",
+  ];
+  const askAt = async (row: number) => {
+    const screens = await typeLines(`simulate ${paused} --play`, [String(row), ...lines]);
+    return screens.flatMap(listEntries).join("\n");
+  };
+  const [atPause, atTimeout, atEnd] = [await askAt(2), await askAt(3), await askAt(99)];
+  const later = [/Why is S2 the leader/, /Why is S1 not/, /S2 fails/, /vote for another/, /How long could clients/];
+  for (const title of later) {
+    expect(atPause + atTimeout).not.toMatch(title);
+    expect(atEnd).toMatch(title);
+  }
+  expect(atPause).not.toContain("10 s");
+  expect(atTimeout).toContain("Why 10 s later?");
 });
 
 test.each([
@@ -105,21 +184,10 @@ test.each([
   ["为什么有leader", "Why is there a leader?"],
   ["why only one leader?", "Why is there a leader?"],
   ["why 5 servers", "With 5 servers, 3 must be up"],
-  ["why was there an election?", "When is there an election?"],
   ["为什么要重新选举", "When is there an election?"],
-  ["why does S4 have zxid 1:0?", "the start of epoch 1"],
   ["what does (2, 8) mean?", "a proposal for who should lead"],
-  ["can an observer become leader?", "It is never elected"],
-  ["how is this different from Raft?", "How do Zab and Raft differ?"],
+  ["how is Zab different from Raft?", "How do Zab and Raft differ?"],
   ["zxid相同怎么办", "On a tie, the highest id won"],
-  ["how does a new server find the leader?", "a late server uses them"],
-  ["需要几票才能当选", "Five voters need three votes"],
-  ["why do we need 3 votes when only 3 servers are alive?", "Five voters need three votes"],
-  ["can a server vote for itself?", "starts by voting for itself"],
-  ["为什么一开始都投给自己", "starts by voting for itself"],
-  ["why are there two rounds?", "one exchange of votes"],
-  ["只启动两台的时候为啥还没有leader", "Two servers work only while both are up"],
-  ["现在还能写吗", "When is the service available?"],
   ["does the highest id always win?", '"The largest server id always wins."'],
 ])("%s gets the start of an entry of rules, and a command that prints it too", async (line, start) => {
   const [, , answered = ""] = await typeLines("simulate --play", ["99", line]);
@@ -130,48 +198,12 @@ test.each([
 });
 
 test.each([
-  ["why is the zxid of S4 higher than the leader's?", "Step 4: S4 joined S3 late"],
-  ["S4的zxid为什么比leader还大", "Step 4: S4 joined S3 late"],
-  ["why did S4 lose with the higher zxid?", "S4 started only after"],
-])("below a follower that is ahead of its leader, %s gets: %s", async (line, start) => {
-  const [, , answered] = await typeLines("simulate five-server-cold-start --play", ["99", line]);
-  expect(answered).toContain(`question):\n${start}`);
-});
-
-test.each([
-  ["five-server-restart", "where does the 207 ms come from?", 1, "S2 has synchronized with a quorum"],
-  ["five-server-restart", "why did S4 switch to S2?", 1, "S4 changes its vote to S2"],
-  ["five-server-restart", "why does S1 vote for S2?", 1, "S1 changes its vote to S2"],
-  ["five-server-restart", "S4的数据是怎么补上的", 1, "S4 lacked the write with zxid 8"],
-  ["five-server-cold-start", "how did S5 learn that S3 is the leader?", 5, "S5 learns"],
-])("in %s, %s gets an event of step %i from explain, with that step", async (name, line, step, start) => {
-  const [, , answered = ""] = await typeLines(`simulate ${name} --play`, ["99", line]);
-  const [, event = ""] = new RegExp(`question\\):\\nStep ${step}: (.*)\\n\\n`, "s").exec(answered) ?? [];
-  expect(event).toContain(start);
-  expect(await explain(`${name} --step ${step}`)).toContain(packed(event));
-});
-
-test("an answer quotes no event of a step that is not yet in view", async () => {
-  const [, , answered] = await typeLines("simulate five-server-cold-start --play", ["2", "how did S5 find S3?"]);
-  expect(answered).toContain("Nearest match");
-  expect(answered).not.toContain("Step 5");
-});
-
-test.each([
-  ["what is a vote?", "Best match"],
-  ["is a vote a ballot?", "Nearest match"],
-])("a definition surely answers only a request for one: %s gets a %s", async (line, match) => {
-  const [, answered] = await typeLines("simulate --play", [line]);
-  expect(answered).toMatch(new RegExp(`^${match}.*\\n  vote `, "m"));
-});
-
-test.each([
   "what is the zxid now?",
   "how many servers are up?",
   "原来的leader是谁",
-])("%s may ask about the run, so an entry of rules is only its nearest match", async (line) => {
+])("%s may ask about the run, so it gets a menu", async (line) => {
   const [, , answered] = await typeLines("simulate --play", ["99", line]);
-  expect(answered).toMatch(/^Nearest match.*^More: /ms);
+  expect(listEntries(answered)).not.toEqual([]);
 });
 
 test("a question on why a server has one vote does not pass for one on the size of a quorum", async () => {
@@ -179,7 +211,7 @@ test("a question on why a server has one vote does not pass for one on the size 
   expect(answered).not.toContain("Best match");
 });
 
-test("a question that assumes the run's outcome gets no doubt", async () => {
+test("a question that assumes the run's outcome is answered at once", async () => {
   const [, , ...answers] = await typeLines("simulate --servers 3 --leader 3 --fail 2,3 --play", [
     "99",
     "why is there no leader?",
@@ -194,7 +226,7 @@ test("a misconception is called one, and an answer of rules does not pass for on
 });
 
 test("the command for the rest of an answer has no secret", async () => {
-  const [, answered] = await typeLines("simulate --play", ["what is a zxid with password=hunter2 ?"]);
+  const [, answered] = await typeLines("simulate --play", ["what is 1:0 with password=hunter2 ?"]);
   expect(answered).toContain("password=***");
   expect(answered).not.toContain("hunter2");
 });
@@ -215,10 +247,10 @@ test("a long answer takes the lines that are kept for a reply, rather than a row
   const lines = ["99", "can clients read without a quorum?"];
   const [, , answered = ""] = await screensOf(command.split(" "), () => lines.shift() ?? "q", {
     columns: 80,
-    rows: 22,
+    rows: 21,
   });
   expect(answered).toContain(" 2. S5 pauses");
-  expect(answered.split("\n")).toHaveLength(22);
+  expect(answered.split("\n")).toHaveLength(21);
 });
 
 test.each([
@@ -226,8 +258,6 @@ test.each([
   ["--play", "5", "fial 3", "not understood"],
   ["--play", "5", "fail", "not understood"],
   ["--play", "5", "what is for lunch?", "Nothing matches"],
-  ["--play", "5", "what is a client?", "Nothing matches"],
-  ["--play", "5", "what if S2 fails?", 'type a step such as "fail 1"'],
   ["--servers 3 --play", "0", "why", "No server has started yet"],
   ["--servers 5 --leader 3 --start 5 --play", "1", "why", "Go to row 3 first"],
 ])("in simulate %s, at row %s, %s gets one line below the prompt", async (flags, row, line, reply) => {
@@ -252,7 +282,7 @@ test.each(["en", "zh-CN", "zh-TW"])("in %s, the prompt takes every step and ques
   const command = `simulate --servers 3 --leader 3 --play --lang ${lang}`;
   const [, help = "", same] = await typeLines(command, ["help", "？"]);
   expect(same).toBe(help);
-  const lists = help.split("\n\n").at(-2)?.split("\n").slice(0, -1) ?? [];
+  const lists = (help.split("\n\n").at(-2) ?? "").split("\n").filter((line) => !/^ |^Keys|^按[键鍵]/.test(line));
   const examples = lists.flatMap((list) => list.replace(/^.*?[:：] ?/, "").split(/, |、|(?<=[?？]) ?(?=.)/));
   expect(examples.length).toBeGreaterThan(10);
   const [refusal] = (await typeLines(command, ["xyz"]))[1]?.split("\n") ?? [];
@@ -265,7 +295,7 @@ test.each(["en", "zh-CN", "zh-TW"])("in %s, the prompt takes every step and ques
 test.each(sample(builtinScenarios().map(({ name }) => name)))("%s answers why at any row", async (name) => {
   const lines = ["0", "1", "3", "6", "10", "99"]
     .flatMap((row) => [row, "why"])
-    .concat("why not 1", "how did S1 change its vote?");
+    .concat("why not 1", "how did S1 change its vote?", "1", "?", "2");
   for (const screen of await typeLines(`simulate ${name} --play`, lines)) {
     expect(screen).not.toMatch(/not understood|--why-not/);
     expectToFit(screen);

@@ -72,7 +72,8 @@ test("rules names the lesson that answers a question which it cannot", async () 
   const { code, out } = await run(["rules", question]);
   expect(code).toBe(0);
   expect(out).toMatch(/Lesson 8 of 16: a read can return old data\s+zk-elect learn 8/);
-  expect(await jsonOf("rules", question)).toMatchObject({ nearest: true, related: [{ command: "zk-elect learn 8" }] });
+  const { nearest, related } = await jsonOf("rules", question);
+  expect([nearest, related.at(-1).command]).toEqual([true, "zk-elect learn 8"]);
   expect((await run(["learn", "8"])).out).toMatch(/its\s+own\s+acknowledged\s+writes/);
 });
 

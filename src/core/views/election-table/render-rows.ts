@@ -142,7 +142,7 @@ function isConsequence(cause: RowCause): boolean {
 }
 
 /** All cells of a row show the same line of the trace. Line 1 is the header. */
-function traceLineOf({ cellStates }: Row): number {
+export function traceLineOf({ cellStates }: Row): number {
   const [first] = cellStates.values();
   return first?.line ?? 1;
 }
