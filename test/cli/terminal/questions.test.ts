@@ -109,6 +109,7 @@ test.each([
   ["five-server-cold-start", "S4的zxid为什么比leader还大", "end in :0", "S4 joined S3 late"],
   ["--servers 3 --leader 3 --fail 2,3", "现在还能写吗", "Can clients read and write now?", "lients can"],
   ["five-server-restart", "为什么每台服务器一开始都投给自己？", "internal vote", "starts by voting for itself"],
+  [paused, "why does everyone vote for themselves first?", "internal vote", "starts by voting for itself"],
   ["five-server-restart", "is a vote a ballot?", 'What does "vote" mean?', "a proposal for who should lead"],
   ["five-server-restart", "does the observer see the epoch?", '"observer" and "epoch"', "one leader's time in office"],
 ])("in %s, %s gets a menu, in which %s gives: %s", async (flags, line, title, text) => {
@@ -121,6 +122,11 @@ test("a question on writes gets the notes of the run first, and the general answ
   expect(listEntries(withWrites)).toContain("Can an acknowledged write be lost?");
   const [, , without] = await typeLines(`simulate ${paused} --play`, ["99", "can data be lost?"]);
   expect(without).toContain("Best match:\nCan an acknowledged write be lost?");
+});
+
+test("a menu leaves out entries that hardly match", async () => {
+  const [, , menu] = await typeLines(`simulate ${paused} --play`, ["99", "what does the star mean?"]);
+  expect(listEntries(menu)).toEqual(["Why did servers vote for another server (*)?"]);
 });
 
 test("a next step runs only when it is picked, and Enter only closes the menu", async () => {
