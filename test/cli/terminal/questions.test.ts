@@ -46,6 +46,7 @@ test.each([
   ["为什么5号不是leader？", "--why-not 5 --lang zh-CN"],
   ["为什么是2号而不是4号", "--why-not 4 --lang zh-CN"],
   ["Who leads now, and why?", "--brief"],
+  ["4号为什么没有当选", "--why-not 4 --lang zh-CN"],
   ["服务器4怎么没当选", "--why-not 4 --lang zh-CN"],
   ["why not S4 ?", "--why-not 4"],
   ["为什么", "--brief --lang zh-CN"],
@@ -262,6 +263,7 @@ test("a long answer takes the lines that are kept for a reply, rather than a row
 test.each([
   ["--play", "5", "why not 9", "no server 9"],
   ["--play", "5", "fial 3", "not understood"],
+  ["--play", "5", "prtition 1/2,3,4,5", "not understood"],
   ["--play", "5", "fail", "not understood"],
   ["--play", "5", "what is for lunch?", "Nothing matches"],
   ["--servers 3 --play", "0", "why", "No server has started yet"],
