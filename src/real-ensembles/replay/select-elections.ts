@@ -18,8 +18,8 @@ import {
 /** Null selects the latest elections. */
 export type ElectionFilter = {
   (election: ElectionSummary): boolean;
-  /** The selection has an end of its own, so later lines may lie outside it. */
-  readonly hasEnd?: boolean;
+  /** Whether the selection may end before this time, so that lines of that time lie outside it. */
+  readonly endsBefore?: (ms: number) => boolean;
 } | null;
 
 /** The most elections shown by default. Each join of an existing leader counts too. */
