@@ -23,6 +23,12 @@ export function markFinalStates(states: ServerStates, recorder: StateRecorder): 
 }
 
 function markUnannouncedChange(states: ServerStates, { sid, role, evidence }: LogEnd): void {
+  if (role === "stopped") {
+    // The server left the ensemble at some time before the start that failed.
+    if (states.finalState(sid) !== "down")
+      states.append({ sid, state: "down", ms: evidence.ms, evidence, bound: "latest" });
+    return;
+  }
   const state = findUnannouncedState(role, states.finalState(sid));
   if (state) states.append({ sid, state, ms: states.context.lastLineMs.get(sid) ?? evidence.ms, evidence });
 }

@@ -27,7 +27,8 @@ export interface PeerReports {
 /** How a server's log ends, judging also by lines that announce no change of state. */
 export interface LogEnd {
   readonly sid: number;
-  readonly role: "starting" | "looking" | "leading" | "following";
+  /** `stopped`: the last process has exited, or runs outside the ensemble. */
+  readonly role: "stopped" | "starting" | "looking" | "leading" | "following";
   readonly evidence: LogPoint;
   /** The server itself if it leads. Undefined if it has no leader, or its log names none. */
   readonly leader?: number | undefined;
