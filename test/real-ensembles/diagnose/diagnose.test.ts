@@ -48,6 +48,11 @@ test.each<[string, Files, object]>([
   ["an unknown file", { "a.log": "ERROR odd\n", "b.log": "" }, { doubt: { why: "unread", files: ["a.log"] } }],
   ["an unknown file and healthy logs", { "a.log": "GC\n", ...threeLogs() }, { kind: "healthy" }],
   ["an unknown file and a wrong myid", { "a.log": "GC\n", myid: "7" }, { kind: "problems" }],
+  [
+    "a file with two unread commands",
+    { "a.txt": "docker run zookeeper -e ZOO_MY_ID=1\ndocker run zookeeper -e ZOO_MY_ID=2\n" },
+    { doubt: { why: "unread", files: ["a.txt"] } },
+  ],
   ["a pasted configuration", { "a.txt": `Ours:\n\`\`\`\n${zooCfg}\`\`\`\n` }, { kind: "healthy" }],
   [
     "a pasted error",
