@@ -14,6 +14,6 @@ export function askForDisks(names: Names, missing: readonly number[] | undefined
 
 export function cautionIfWiped(absent: readonly number[], names: Names): Advice {
   const who = absent.length === 0 ? "某台服务器" : names.affected(absent);
-  const copyFirst = `启动或修复${who}之前，先把${absent.length > 1 ? "它们" : "它"}的 ${folders}备份到安全的位置`;
-  return advice`注意：${copyFirst}。如果有服务器被清空、更换、从备份恢复或丢失过数据文件，直接修复可能丢失写入。这时请先把所有服务器的数据目录交给 ${command("zk-elect diagnose")}，再按那份报告操作。如果没有，按下面的方法修复即可。`;
+  const backUpFirst = `启动或修复${who}之前，先备份${absent.length > 1 ? "它们" : "它"}的 dataDir 和 dataLogDir`;
+  return advice`注意：${backUpFirst}。如果有服务器被清空、更换、从备份恢复或丢失过文件，直接修复可能丢失写入，这时请先把所有服务器的数据目录交给 ${command("zk-elect explain")}。`;
 }

@@ -24,7 +24,7 @@ function editLogs(name: string, edit: (log: string) => string): Files {
   return Object.fromEntries(Object.entries(readSpecialLogs(name)).map(([file, log]) => [file, edit(log)]));
 }
 
-const warning = "If any server was wiped, replaced or restored, or lost data files";
+const warning = "If any server was wiped, replaced or restored, or lost files";
 const outage = readSpecialLogs("older-copy");
 
 describe("the caution about a wiped server", () => {
@@ -37,14 +37,16 @@ describe("the caution about a wiped server", () => {
   ]);
 
   test("has its own paragraph before the first fix, and points to the comparison of the data", async () => {
-    expect(await print(outage)).toMatch(/\n- Caution: .*zk-elect diagnose.*\n- Fix: Start S1 and S2\.\n/);
-    expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect diagnose.*\n- .{2,4}：启动 S1、S2。\n/);
+    expect(await print(outage)).toMatch(/\n- Caution: .*zk-elect explain.*\n- Fix: Start S1 and S2\.\n/);
+    expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect explain.*\n- .{2,4}：启动 S1、S2。\n/);
   });
 
   test("begins with a copy, names the absent voter if there is a leader, and ends with the usual case", async () => {
-    expect(await print(outage)).toContain("- Caution: before you start or repair a server, copy its version-2 folders");
+    expect(await print(outage)).toContain(
+      "- Caution: before you start or repair a server, back up its dataDir and dataLogDir",
+    );
     expect(await print(readSpecialLogs("restored-and-elected"))).toMatch(
-      /- Caution: before you start or repair S2, copy its version-2 .* If not, go on with the fix\.\n/,
+      /- Caution: before you start or repair S2, back up its dataDir .* data folders\.\n/,
     );
   });
 

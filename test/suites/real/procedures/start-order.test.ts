@@ -55,14 +55,14 @@ async function expectOrderKeeps(deployment: Deployment, report: string, nodes: T
   expect(await diagnose(deployment)).not.toContain("Start order:");
 }
 
-/** For a loss that the logs do not show. Returns what `diagnose` prints for the data folders. */
+/** For a loss that the logs do not show. Returns what `explain` prints for the data folders. */
 async function followCaution(deployment: Deployment, fix: RegExp): Promise<string> {
   const report = (await diagnose(deployment)).replace(/\s+/g, " ");
   expect(report).not.toContain("Start order:");
   const [beforeFix, firstFix] = report.split("Fix: ");
-  expect(beforeFix).toMatch(/Caution: before you start .* data folders of all servers to zk-elect diagnose/);
+  expect(beforeFix).toMatch(/Caution: before you start .* zk-elect explain on all servers' data folders/);
   expect(firstFix).toMatch(fix);
-  return compareFolders(deployment, "diagnose");
+  return compareFolders(deployment, "explain");
 }
 
 async function compareFolders(deployment: Deployment, command: string): Promise<string> {
@@ -71,11 +71,7 @@ async function compareFolders(deployment: Deployment, command: string): Promise<
 }
 
 async function expectCautionKeeps(deployment: Deployment, fix: RegExp, nodes: Tree): Promise<void> {
-  const report = await followCaution(deployment, fix);
-  if (report.includes("Start order:")) return expectOrderKeeps(deployment, report, nodes);
-  // An order that needs a caveat is left to `explain`.
-  expect(report).toMatch(/which servers must start first:.* explain zk1 zk2 zk3/s);
-  const comparison = (await compareFolders(deployment, "explain")).replace(/\s+/g, " ");
+  const comparison = (await followCaution(deployment, fix)).replace(/\s+/g, " ");
   const [, stop = comparison, ...starts] =
     /(Stop .*?\.) (Start only .*?\.) (Wait for a leader\.) (Then start .*?\.)/.exec(comparison) ?? [];
   await performSteps(deployment, [stop]);
@@ -85,10 +81,10 @@ async function expectCautionKeeps(deployment: Deployment, fix: RegExp, nodes: Tr
   await expectNoFurtherRepair(deployment);
 }
 
-/** If every start order loses writes, the report on the folders names the command that prints the rebuild. */
-async function expectRebuildKeeps(deployment: Deployment, report: string, nodes: Tree): Promise<void> {
-  expect(report).toMatch(/Do not start a stopped server yet.* explain zk1 zk2 zk3/s);
-  await performSteps(deployment, listSteps(await compareFolders(deployment, "explain"), "    1. "));
+/** If every start order loses writes, `explain` prints the steps of a rebuild. */
+async function expectRebuildKeeps(deployment: Deployment, comparison: string, nodes: Tree): Promise<void> {
+  expect(comparison).toMatch(/^Do not start the servers yet/);
+  await performSteps(deployment, listSteps(comparison, "    1. "));
   await expectEverywhere(deployment, nodes);
 }
 
@@ -134,14 +130,17 @@ test("the copy that the caution asks for brings the writes back, if the operator
   const deployment = await Deployment.create(3);
   const nodes = await restoreBackup(deployment);
   await deployment.serve([1, 3]);
-  expect(await diagnose(deployment)).toContain("Caution: before you start or repair S2, copy its version-2");
+  expect(await diagnose(deployment)).toContain("Caution: before you start or repair S2, back up its dataDir");
   const copy = deployment.copyData(2);
   await deployment.serve();
   expect(await deployment.readTree(2)).not.toEqual(nodes);
 
   await deployment.stop();
   deployment.replaceData(2, copy);
-  await expectRebuildKeeps(deployment, await compareFolders(deployment, "diagnose"), nodes);
+  expect(await compareFolders(deployment, "diagnose")).toMatch(
+    /Do not start a stopped server yet.* explain zk1 zk2 zk3/s,
+  );
+  await expectRebuildKeeps(deployment, await compareFolders(deployment, "explain"), nodes);
 });
 
 test("a killed follower is reported without a caution, although the others log nothing more", async () => {
