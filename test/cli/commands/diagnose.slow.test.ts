@@ -21,11 +21,9 @@ duplicate-myid/zookeeper-2.log and duplicate-myid/zookeeper-3.log.
   Error [duplicate-sid], 5 times from 09:57:27 to 09:57:30
   Effect: If several servers have the same id, only one of them can take part in
   elections.
-  Caution: before you start or repair S3, copy its version-2 folders (in
-  dataDir, and in dataLogDir if that is set) to a safe place. If any server was
-  wiped, replaced or restored, or lost data files, the fix can lose writes. In
-  that case, first pass the data folders of all servers to zk-elect diagnose,
-  and follow that report. If not, go on with the fix.
+  Caution: before you start or repair S3, back up its dataDir and dataLogDir. If
+  any server was wiped, replaced or restored, or lost files, the fix can lose
+  writes: first run zk-elect explain on all servers' data folders.
   Fix:
     1. Correct the myid files (ZOO_MY_ID in containers), so that each id is used
        once.
@@ -172,7 +170,7 @@ election).
     const { code, out } = await run(["diagnose", "zk1.log", "zoo.cfg"], { files });
     expect(code).toBe(4);
     expect(out).toMatch(/^Inconclusive: The input seems to be only the last 2 lines /);
-    expect(out).toContain("kubectl logs --tail=-1");
+    expect(out).toContain("Or provide the complete logs.\n");
   });
 
   test("that are missing do not stop the others from being diagnosed", async () => {

@@ -50,7 +50,7 @@ test("a command stays whole in a numbered step, and in what an inconclusive repo
   for (const width of [40, 50, 60, 70]) {
     expect(await diagnose({ "zk1.log": damaged }, { width })).toContain("echo srvr | nc HOST 2181");
     expect(await diagnose({ "zk1.log": logOf(1, [0, "LOOKING"]) }, { width })).toContain(
-      "docker compose logs --no-color",
+      "zk-elect status HOST1:2181 HOST2:2181 HOST3:2181",
     );
   }
 });

@@ -61,8 +61,8 @@ describe("the log of one follower", () => {
   });
 
   test.each([
-    ["en", "Also provide the logs of S2 and S3.", "Provide the complete logs of all servers."],
-    ["zh-CN", "请同时提供S2、S3的日志。", "请提供所有服务器的完整日志。"],
+    ["en", "Or also provide the logs of S2 and S3.", "Or provide the complete logs of all servers."],
+    ["zh-CN", "或者同时提供S2、S3的日志。", "或者提供所有服务器的完整日志。"],
   ])("is followed by a request for the other logs, by name if the members are known, in %s", async (language, named, all) => {
     const files = { "zk1.log": commits(60) + commits(90) };
     expect(await reportOf({ ...files, "zoo.cfg": cfg([1, 2, 3]) }, language)).toContain(named);

@@ -260,8 +260,8 @@ describe("who leads", () => {
 
   test("diagnose asks for longer logs, and not for more, if every server has one", async () => {
     const text = await ask("diagnose", readSpecialLogs("tails-of-a-dead-leader"));
-    expect(text).toContain("Provide the complete logs of all servers.");
-    expect(text).not.toContain("Also provide");
+    expect(text).toContain("Or provide the complete logs of all servers.");
+    expect(text).not.toContain("also provide");
   });
 
   test("a leader that is elected again is not said to have led throughout", async () => {

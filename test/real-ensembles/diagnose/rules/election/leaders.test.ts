@@ -195,7 +195,7 @@ describe("the verdict", () => {
     const leader = logOf(3, [0, "LOOKING"], [1, "LEADING"], quorum(1.2, "2, 3"));
     const late = logOf(1, [5, "LOOKING"], [5.2, "Notification time out: 400 ms"]);
     const verdict = await verdictOf({ "zk3.log": leader, "zk2.log": follows(2), "zk1.log": late });
-    expect(verdict).toEqual({ kind: "undecided", doubt: { why: "joining", sids: [1] } });
+    expect(verdict).toMatchObject({ kind: "undecided", doubt: { why: "joining", sids: [1] } });
   });
 
   test("covers only the configurations if there is nothing else", async () => {

@@ -1,0 +1,56 @@
+/** An inconclusive report says why, then how to ask the running servers, and then which input would settle it. */
+
+import { formatShellCommand } from "../../../core/text/shell-quote.ts";
+import type { Advice } from "../messages/advice.ts";
+import type { Names } from "../messages/names.ts";
+import type { Diagnosis, Doubt, Verdict } from "../model/diagnosis.ts";
+import type { DiagnoseMessages } from "./messages.en.ts";
+import { addLastSigns } from "./opening.ts";
+import { sanitizeDeep } from "./render-findings.ts";
+
+type Undecided = Extract<Verdict, { kind: "undecided" }>;
+
+const sampleAddresses = ["HOST1:2181", "HOST2:2181", "HOST3:2181"];
+
+/** `kubectl logs -l` prints this many lines of each pod, with no prefix. */
+const linesByLabel = 10;
+
+export function describeDoubt(
+  verdict: Undecided,
+  diagnosis: Diagnosis,
+  messages: DiagnoseMessages,
+  names: Names,
+): { readonly heading: string; readonly steps: readonly Advice[] } {
+  const { doubt, addresses = sampleAddresses } = sanitizeDeep(verdict);
+  const tool = chooseLogTool(verdict, diagnosis);
+  const howToGetLogs = tool ? messages.howToGetLogs[tool] : "";
+  const { why, get } = messages.doubt(names, doubt, diagnosis.service, howToGetLogs);
+  const sentences = diagnosis.service.isSeen
+    ? [why, ...describeOtherRejections(doubt, diagnosis, messages, names)]
+    : addLastSigns(why, diagnosis, messages, names);
+  const steps: Advice[] = [];
+  if (canStatusHelp(doubt)) steps.push(messages.askServers(formatShellCommand(["status", ...addresses])));
+  if (get) steps.push(get);
+  return { heading: messages.undecided(sentences.join(messages.space)), steps };
+}
+
+/** Beside a leader, these are the servers that the doubt itself does not name. */
+function describeOtherRejections(doubt: Doubt, { service }: Diagnosis, { opening }: DiagnoseMessages, names: Names) {
+  const named = "sids" in doubt ? doubt.sids : [];
+  const others = (service.rejecting ?? []).filter((sid) => !named.includes(sid));
+  return others.length > 0 ? [opening.endsRejecting(others, names)] : [];
+}
+
+/** It cannot if the doubt is about the input itself, or if the ensemble is probably stopped. */
+function canStatusHelp(doubt: Doubt): boolean {
+  if (doubt.why === "unread") return doubt.invalidYaml === undefined;
+  if (doubt.why === "data") return doubt.canCompare === undefined;
+  return doubt.why !== "mixed";
+}
+
+/** Undefined for log files: whoever has those needs no command to get more of them. */
+function chooseLogTool({ doubt, printedBy }: Undecided, { manifests, variables }: Diagnosis) {
+  if (printedBy) return printedBy;
+  if (manifests || (doubt.why === "few-lines" && doubt.lines === linesByLabel)) return "kubectl";
+  return variables ? "compose" : undefined;
+}
