@@ -2,6 +2,7 @@
 
 import { describe, expect, test } from "vitest";
 import { createSeededRandom } from "../../../../src/core/simulation/seeded-random.ts";
+import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { runs, seedOf } from "../../../support/property-runs.ts";
 import { isQuickTier, sample, slowTest } from "../../../support/tiers.ts";
@@ -52,6 +53,28 @@ function showsFault({ states, outSince }: Moment, logs: Logs, since: string | un
   return since !== undefined && running.some(([, lines]) => (lines.at(-1)?.ms ?? 0) > msOf(since) + delayMs);
 }
 
+const service = /Peer state changed: \w+ - broadcast/;
+const noService = /ZooKeeperServer not running|Notification time out|Peer state changed: looking/;
+
+/** The servers that run without serving, and whose given lines show that. */
+function findIdleServers({ states, logs: whole }: Moment, logs: Logs): number[] {
+  return [...logs].flatMap(([sid, lines]) => {
+    const servedMs = whole.get(sid)?.findLast(({ text }) => service.test(text))?.ms ?? 0;
+    const isShown = lines.some(({ text, ms }) => ms > servedMs && noService.test(text));
+    return states[sid] === "not-serving" && isShown ? sid : [];
+  });
+}
+
+async function tellsOutageAsOver({ outageSince }: Moment, logs: Logs): Promise<boolean> {
+  const { out } = await ask("diagnose", logs, "--json");
+  const { incidents }: Pick<Diagnosis, "incidents"> = JSON.parse(out);
+  return incidents.some(
+    ({ kind, to }) => kind === "outage" && to !== null && msOf(to) > msOf(outageSince ?? "") - 1000,
+  );
+}
+
+const isHealthy = ({ states }: Moment) => Object.values(states).every((state) => /leader|follower/.test(state));
+
 async function findFalseClaims(moment: Moment, logs: Logs): Promise<string[]> {
   const { outSince, outageSince } = moment;
   const [report, explanation] = [await ask("diagnose", logs), await ask("explain", logs)];
@@ -65,7 +88,10 @@ async function findFalseClaims(moment: Moment, logs: Logs): Promise<string[]> {
     if (leader && (isOutage || dead.includes(Number(leader)))) claims.push(`${command} says that S${leader} leads`);
   }
   if (dead.length > 0 && report.out.includes("No problem found")) claims.push(`passes over the dead ${dead}`);
-  if (Object.keys(outSince).length === 0 && report.code === 1) claims.push("a false alarm");
+  const idle = findIdleServers(moment, logs);
+  if (idle.length > 0 && report.code === 0) claims.push(`exit code 0, although ${idle} does not serve`);
+  if (isOutage && report.code !== 2 && (await tellsOutageAsOver(moment, logs))) claims.push("the outage is over");
+  if (isHealthy(moment) && report.code === 1) claims.push("a false alarm");
   return claims;
 }
 
@@ -83,13 +109,146 @@ describe.each(busyRecordings)("%s", (recording) => {
 
   slowTest("the whole logs name the true leader, and give the all-clear only if all servers serve", async () => {
     for (const moment of readMoments(recording)) {
-      const { name, states, outSince, outageSince, logs } = moment;
+      const { name, states, outageSince, logs } = moment;
       const { opening, out, code } = await ask("diagnose", logs);
       const leader = Object.keys(states).find((sid) => states[Number(sid)] === "leader");
       if (leader) expect(opening, name).toContain(`S${leader} leads`);
       if (showsFault(moment, logs, outageSince)) expect(code, name).toBe(1);
-      if (Object.keys(outSince).length === 0) expect(out, name).toContain("No problem found");
+      if (isHealthy(moment)) expect(out, name).toContain("No problem found");
     }
+  });
+});
+
+slowTest.each([
+  ["leader-isolated", "isolated-replaced-35s"],
+  ["rolling-wrong", "leader-fails-too-25s"],
+])("no tail of all logs of %s at %s overlooks a server or an outage", async (recording, name) => {
+  for (const moment of readMoments(recording).filter((one) => one.name === name))
+    for (const count of [20, 50, 100, 200, 500, Number.POSITIVE_INFINITY])
+      expect(await findFalseClaims(moment, tails(moment.logs, count)), `${count} lines`).toEqual([]);
+});
+
+describe("the former leader is cut off, and rejects clients", () => {
+  const whole = logsAt("leader-isolated", "isolated-replaced-35s");
+  const logs = tails(whole, 100);
+  const diagnose = (files: Record<string, string>) => run(["diagnose", ...Object.keys(files)], { files });
+
+  test("the report on the tails is inconclusive, and names that server once", async () => {
+    const { out, code } = await ask("diagnose", logs);
+    expect(out).toMatch(/^Inconclusive: S2 leads, but S3 rejects clients at the end of its log\.\n/);
+    expect(out.match(/\bS3\b/g)).toHaveLength(1);
+    expect(code).toBe(4);
+    expect(JSON.parse((await ask("diagnose", logs, "--json")).out)).toMatchObject({
+      verdict: { doubt: { why: "rejecting", sids: [3] } },
+      service: { leader: 2, rejecting: [3] },
+    });
+  });
+
+  test("there is no all-clear if its log was copied earlier", async () => {
+    const earlier = (line: Line) => ({ ...line, text: line.text.replace(/ 14:08:0/, " 14:07:4") });
+    const cut = cutEach(logs, (lines, sid) => (sid === 3 ? lines.map(earlier) : lines));
+    expect(await ask("diagnose", cut)).toMatchObject({ code: 4, opening: expect.stringContaining("S3 rejects") });
+  });
+
+  test("its earlier sessions do not make it a follower, if grep has removed the change of state", async () => {
+    const asFollower = ({ text, ms }: Line) => ({ text: text.replace("LeaderSession", "LearnerSession"), ms });
+    const isClientLine = ({ text }: Line) => /Committing global|Close of session|not running/.test(text);
+    const cut = cutEach(whole, (lines, sid) =>
+      sid === 3 ? lines.filter(isClientLine).map(asFollower) : lines.slice(-100),
+    );
+    const { opening, code } = await ask("diagnose", cut);
+    expect(opening).not.toMatch(/S3 follow/);
+    expect(code).not.toBe(0);
+  });
+
+  test("the report names the file, if nothing shows the server's id", async () => {
+    const { "zk3.log": third = "", ...others } = filesOf(logs);
+    const { out, code } = await diagnose({ ...others, "gamma.log": third.replaceAll("[myid:3]", "[myid:]") });
+    expect(out).toContain("but the server that wrote gamma.log rejects clients");
+    expect(code).toBe(4);
+  });
+
+  test.each([
+    ["zk3", 0],
+    ["zk1", 4],
+  ])("if the leader and %s answer srvr afterwards, the exit code is %i", async (host, code) => {
+    const respond = (name: string, mode: string) => `$ echo srvr | nc ${name} 2181\nZxid: 0x200000099\nMode: ${mode}\n`;
+    const responses = respond("zk2", "leader") + respond(host, "follower");
+    expect(await diagnose({ ...filesOf(logs), "srvr.txt": responses })).toMatchObject({ code });
+  });
+
+  test("a server that has since died is not said to run, and the fix checks that first", async () => {
+    const { out } = await ask("diagnose", logsAt("leader-isolated", "isolated-and-follower-dead-55s"));
+    expect(out).toContain("S3 received no votes from S1, although S1 was running.");
+    expect(out).toContain("Fix: Check that S1 still runs.");
+  });
+});
+
+describe("a bad configuration stops two servers in turn", () => {
+  const logs = logsAt("rolling-wrong", "leader-fails-too-25s");
+  const listOutages = async (cut: Logs) => {
+    const { incidents }: Diagnosis = JSON.parse((await ask("diagnose", cut, "--json")).out);
+    return incidents
+      .filter(({ kind }) => kind === "outage")
+      .map(({ from, to }) => [from.slice(11, 19), to?.slice(11, 19)]);
+  };
+
+  test("that is one outage, and it lasts", async () => {
+    expect((await ask("diagnose", logs)).opening).toMatch(/^The ensemble does not work(?!.*Earlier)/);
+    expect(await listOutages(logs)).toEqual([["14:07:41", undefined]]);
+  });
+
+  test("also if the servers log no exit, as before 3.6", async () => {
+    const cut = cutEach(logs, (lines) => lines.filter(({ text }) => !/Exiting JVM|ZKAuditProvider/.test(text)));
+    expect(await listOutages(cut)).toEqual([["14:07:41", undefined]]);
+  });
+
+  slowTest("the outage ends with the repair", async () => {
+    expect(await listOutages(logsAt("rolling-wrong", "one-repaired-30s"))).toEqual([
+      ["14:07:41", expect.stringMatching(/^14:08:1/)],
+    ]);
+  });
+});
+
+describe("the last of three servers rejects clients", () => {
+  const logs = tails(logsAt("killed-in-turn", "leader-dead-too-62s"), 100);
+  const listFindings = async (cut: Logs) => {
+    const { findings }: Diagnosis = JSON.parse((await ask("diagnose", cut, "--json")).out);
+    return findings.filter(({ severity }) => severity === "error").map(({ kind, sids }) => ({ kind, sids }));
+  };
+
+  test("that is an error, if the tails show that no quorum is left", async () => {
+    expect(await listFindings(logs)).toEqual([{ kind: "not-serving", sids: [2] }]);
+  });
+
+  test("a few seconds of rejections are no error while the others may be a quorum", async () => {
+    expect(await listFindings(only(logs, [1, 2]))).toEqual([]);
+  });
+});
+
+test("followers whose tails show only probes do not cost a healthy leader its all-clear", async () => {
+  const { opening, code } = await ask("diagnose", tails(logsAt("uneven", "writes-and-tcp-checks"), 100));
+  expect(opening).toContain("S3 leads, and S1 and S2 follow.");
+  expect(code).toBe(0);
+});
+
+describe('a log without the line "LEADING" before "LEADER ELECTION TOOK"', () => {
+  const logs = logsAt("idle", "idle");
+  const isRoleLine = ({ text }: Line) => /- LEADING\n|Peer state changed: leading\n/.test(text);
+  const cutLeader = (cut: (lines: readonly Line[]) => readonly Line[]) =>
+    ask(
+      "diagnose",
+      cutEach(logs, (lines, sid) => (sid === 3 ? cut(lines) : lines)),
+    );
+
+  test("is no excerpt if it is a tail that begins between the two", async () => {
+    const { out } = await cutLeader((lines) => lines.slice(lines.findLastIndex(isRoleLine) + 1));
+    expect(out).toContain("No problem found");
+  });
+
+  test("is an excerpt if it has the election", async () => {
+    const { opening } = await cutLeader((lines) => lines.filter((line) => !isRoleLine(line)));
+    expect(opening).toContain("These lines are an excerpt.");
   });
 });
 

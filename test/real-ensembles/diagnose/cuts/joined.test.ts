@@ -18,6 +18,9 @@ async function askFiles(command: string, logs: Logs) {
 
 const askPipe = async (command: string, stdin: string) => summarize(await run([command, "-"], { stdin }));
 
+// A server that rejects its configuration logs no id, so nothing shows whose lines `cat` has joined.
+const recordings = busyRecordings.filter((name) => name !== "rolling-wrong");
+
 describe.each(Object.entries(joinedBy))("the output of %s", (_command, join) => {
   test("gives no all-clear if two servers are dead and only probes fill the third log", async () => {
     const logs = tails(logsAt("only-probes", "two-dead-100s"), 20);
@@ -25,7 +28,7 @@ describe.each(Object.entries(joinedBy))("the output of %s", (_command, join) => 
   });
 
   slowTest("gives the answers of separate files at every moment", async () => {
-    for (const { name, logs } of busyRecordings.flatMap(readMoments))
+    for (const { name, logs } of recordings.flatMap(readMoments))
       for (const count of [20, 500])
         for (const command of ["diagnose", "explain"]) {
           const cut = tails(logs, count);
@@ -66,6 +69,15 @@ test.each([
   const files = filesOf(tails(logsAt("two-killed", "t45"), 500));
   const trace = await run(["trace", ...Object.keys(files), option, value, "--json"], { files });
   expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: "3" });
+});
+
+test.each([
+  "02:05",
+  "2027-01-05 00:00",
+])("trace --until %s goes on to the end of the logs, and names no dead leader", async (time) => {
+  const files = filesOf(tails(logsAt("two-killed", "t45"), 500));
+  const trace = await run(["trace", ...Object.keys(files), "--until", time, "--json"], { files });
+  expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: undefined });
 });
 
 test("a tail with nothing but stack frames gives no all-clear", async () => {
