@@ -42,6 +42,7 @@ sampleEach([
   "1号、2号与leader失联。",
   "停掉4号，1号宕机。",
   "Kill S5, S2 wins.",
+  "observer是4号，2号和4号挂了。",
   "S1 dies, then S2, S4 is moved.",
 ])("a list of servers that may hold two subjects is refused: %s", async (sentence) => {
   const problems = await problemsOf(`Five servers. S5 leads. ${sentence}`, "f");
