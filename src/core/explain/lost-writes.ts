@@ -6,10 +6,11 @@ import type { Fate } from "./write-facts.ts";
 import type { ZabFact } from "./zab-facts.ts";
 
 export function toLostFate(outcome: WriteOutcome): Fate {
-  const { range, leader, isCommitted, mayBeConfirmed, holders, had, left, deletions, wipes } = outcome;
+  const { range, leader, isCommitted, mayBeConfirmed, isOddStart, holders, had, left, deletions, wipes } = outcome;
   const fate = { range, leader, sids: holders, dropped: sortUnique(sidsOf(deletions)), left };
   const events = linesOfLoss(outcome);
-  if (!isCommitted) return { kind: "lost", ...fate, had, ...(mayBeConfirmed && { mayBeConfirmed }), events };
+  const doubt = { ...(mayBeConfirmed && { mayBeConfirmed }), ...(isOddStart && { isOddStart }) };
+  if (!isCommitted) return { kind: "lost", ...fate, had, ...doubt, events };
   if (isLostByEpoch(outcome)) return { kind: "undone", ...fate, byEpoch: true, events };
   if (wipes.length === 0) return { kind: "undone", ...fate, events };
   return { kind: "committed-lost", ...fate, sids: sortUnique(sidsOf(wipes)), events };

@@ -136,6 +136,11 @@ export type Fate = Readonly<{
    */
   mayBeConfirmed?: PossibleConfirmation;
   /**
+   * Set if the given epochs and zxids let a server win that lacks the lost writes, although a quorum had them. A real
+   * ensemble reaches such a state only through a bug.
+   */
+  isOddStart?: true;
+  /**
    * The servers that removed the transactions from their log, but still have them in memory. Absent if there are none.
    */
   inTree?: readonly number[];

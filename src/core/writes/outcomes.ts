@@ -8,7 +8,12 @@
 import { sidsOf, sortUnique } from "../lists.ts";
 import type { ZxidRange } from "../trace/format/events.ts";
 import type { BatchOutcome } from "./batches.ts";
-import { findPossibleConfirmation, findServersWithRange, type PossibleConfirmation } from "./initial-zxids.ts";
+import {
+  canWinWithoutWrite,
+  findPossibleConfirmation,
+  findServersWithRange,
+  type PossibleConfirmation,
+} from "./initial-zxids.ts";
 import { type Deletion, type Omission, type Removal, toZxidRange, type WriteLedger } from "./ledger.ts";
 import { cutAtEnds, mergeRanges, ZxidSet } from "./zxid-set.ts";
 
@@ -22,6 +27,8 @@ export interface WriteOutcome {
   readonly isCommitted: boolean;
   /** Only for writes from before the trace that are not known to be committed: why they may have been. */
   readonly mayBeConfirmed: PossibleConfirmation | undefined;
+  /** The given epochs and zxids put the writes at risk, and no step wiped a disk. */
+  readonly isOddStart: boolean;
   /** Undefined for writes from before the trace. If committed writes span several proposals, this is the first. */
   readonly proposal: WriteLedger["proposals"][number] | undefined;
   /** The proposal of the last write. Zxids cannot tell it, because a wiped ensemble uses them again. */
@@ -109,12 +116,14 @@ function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome | undefi
   const holders = omission ? findHolders(ids, omission, deletions) : left;
   const isCommitted = ledger.committed.has(ids);
   const isFromBeforeTrace = proposal === undefined;
+  const mayBeConfirmed = isFromBeforeTrace && !isCommitted ? findEarlierConfirmation(ids, ledger) : undefined;
   return {
     range: toZxidRange(ids),
     isLost: !newestLeaderHasThem || left.length === 0,
     leader,
     isCommitted,
-    mayBeConfirmed: isFromBeforeTrace && !isCommitted ? findEarlierConfirmation(ids, ledger) : undefined,
+    mayBeConfirmed,
+    isOddStart: mayBeConfirmed === "quorum" && isAtRiskFromStart(ids, ledger),
     proposal,
     lastProposal,
     omission,
@@ -141,6 +150,10 @@ function findEarlierConfirmation(ids: ZxidRange, ledger: WriteLedger): PossibleC
   const initialHolders = findServersWithRange(ledger.atFirst, ids);
   const hasWipe = ledger.wipes.length > 0;
   return findPossibleConfirmation(ledger.cluster, initialHolders, hasWipe);
+}
+
+function isAtRiskFromStart(ids: ZxidRange, { cluster, atFirst, wipes }: WriteLedger): boolean {
+  return wipes.length === 0 && canWinWithoutWrite(cluster, findServersWithRange(atFirst, ids));
 }
 
 /** Without an omission, returns every wipe that removed the writes. */

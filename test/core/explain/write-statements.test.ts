@@ -16,7 +16,7 @@ test.each([
   [{ kind: "survived" }, { kind: "survived", leader: 3 }],
   [{ kind: "open" }, { kind: "open" }],
   [{ kind: "committed-lost" }, { kind: "committed-lost" }],
-  [{ kind: "lost", mayBeConfirmed: "wiped" }, { doubt: { isOddStart: true } }],
+  [{ kind: "lost", mayBeConfirmed: "quorum", isOddStart: true }, { doubt: { isOddStart: true } }],
   [
     { kind: "lost", mayBeConfirmed: "wiped", had: [1, 2] },
     { sids: [1, 2], doubt: { isOddStart: false } },

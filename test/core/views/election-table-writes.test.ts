@@ -76,6 +76,41 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
   ]);
 });
 
+const oddStart = "A real ensemble reaches the given epochs and zxids only through a bug such as ZOOKEEPER-4643.";
+
+test.each([
+  "--zxid 8,10,9 --epoch 2,1,1",
+  "--zxid 8,10,9 --epoch 2,1,1 --start 1+2+3 --fail 1",
+  "--zxid 9,9,8,9,7 --epoch 1,1,2,3,1 --down 4",
+])("if the given values cause the loss, the headline keeps to the election: %s", async (flags) => {
+  for (const text of [await runSimulate(flags), await runExplain(flags)]) {
+    expect(text).not.toContain("may have been acknowledged");
+    expect(text).toContain(`${oddStart} The write with zxid`);
+  }
+  expect(await runExplain(`${flags} --full`)).toContain(oddStart);
+  expect(await runSimulate(`${flags} --lang zh-CN`)).toMatch(/ZOOKEEPER-4643.*丢失了/);
+});
+
+const crashAfterEpoch = `
+zxids: [8, 9, 9]
+steps: [{ start: [1, 3] }, { fail: [1], at: epoch-written, for: 1 }, { fail: [3] }, { start: [1, 2] }]`;
+
+test.each([
+  ["a wipe", "--zxid 9,9,7 --start 3 --wipe 2 --start 2"],
+  ["a wipe beside odd values", "--zxid 8,10,9 --epoch 2,1,1 --wipe 3 --start 1+3"],
+  ["a crash after the new epoch is written", "crash.yaml"],
+])("a loss through %s keeps its headline, and does not blame the given values", async (_, flags) => {
+  const text = await runSimulate(flags, { "crash.yaml": crashAfterEpoch });
+  expect(text).toContain("lost that may have been acknowledged");
+  expect(text).not.toContain(oddStart);
+});
+
+test("a loss from real data directories keeps its headline, even if their epochs cause it", async () => {
+  const server = (sid: number, zxid: string, epoch: number) => ({ sid, zxid, epoch, history: [["1:1", zxid]] });
+  const disks = JSON.stringify({ servers: [server(1, "1:8", 2), server(2, "1:9", 1), server(3, "1:9", 1)] });
+  expect(await runSimulate("disks.json", { "disks.json": disks })).toContain("lost that may have been acknowledged");
+});
+
 test("writes that an empty disk may once have had are not described as never confirmed", async () => {
   const text = await runSimulate("--zxid 1:15,0,1:7 --start 2+3,1");
   expect(text).toContain(

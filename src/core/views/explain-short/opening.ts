@@ -1,5 +1,5 @@
 import type { AnswerStatement } from "../../explain/short/who-leads.ts";
-import { countAcknowledgedLosses } from "../../explain/short/writes.ts";
+import { countHeadlineLosses } from "../../explain/short/writes.ts";
 import { findWipedWinner } from "../../explain/wiped-winner.ts";
 import { createLookupWithProgram, type Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
@@ -19,7 +19,7 @@ export function renderOpening(
 ): string[] {
   const table = electionTableMessagesOf(language);
   const sentences: string[] = [];
-  const lost = countAcknowledgedLosses(view);
+  const lost = countHeadlineLosses(view);
   if (lost) sentences.push(table.ends(table.lostWrites(lost)));
   for (const statement of statements) {
     if (statement.kind !== "last-seen") sentences.push(renderAnswerStatement(statement, language));
