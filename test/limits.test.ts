@@ -17,6 +17,7 @@ import * as scenario from "../src/core/scenario/model/limits.ts";
 import { maxLength, maxReportedErrors } from "../src/core/scenario/model/limits.ts";
 import { inputsPerPair, inputsPerStep } from "../src/core/simulation/election-progress.ts";
 import { maxDepth } from "../src/core/text/limit-json-nesting.ts";
+import { maxCells } from "../src/core/views/election-table/document.ts";
 import { maxEpoch, maxZxid } from "../src/core/zxid.ts";
 import { maxNameLength, maxPartitions } from "../src/other-systems/kafka-controller/options.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/other-systems/protocol-runner/simulation-loop.ts";
@@ -86,6 +87,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "events in one step, under ZooKeeper": [inputsPerStep, inputsPerPair],
   "events in one run, under the other protocols": [maxInputs],
   "trace lines that waits add, under the other protocols, except with `simulate --json`": [maxKeptWaitLines],
+  "cells of the election table (rows × servers)": [maxCells],
   "`--runs`": [maxRuns],
   "real servers": [lab.maxServers],
   "steps on real servers": [lab.maxSteps],
