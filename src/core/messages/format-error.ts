@@ -1,6 +1,6 @@
+import { type ErrorMessages, formatByCode } from "../errors/error-catalog.ts";
 import type { ErrorCode } from "../errors/error-codes.ts";
-import { type ErrorMessages, formatByCode } from "./error-catalog.ts";
-import { messages as en } from "./errors.en.ts";
+import { messages as en } from "../errors/messages.en.ts";
 
 const english = /* @__PURE__ */ en();
 

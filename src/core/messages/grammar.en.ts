@@ -1,16 +1,9 @@
+import { formatServerRanges, joinList } from "../text/format-lists.ts";
+import { list, plural, pluralForm, servers } from "../text/words.en.ts";
 import type { ShownSupport, Support } from "../trace/cluster/quorum.ts";
 import { formatDuration, formatDurationSpan, formatSpan, type Span } from "./format-numbers.ts";
-import { formatServerRanges, joinList } from "./format-server-lists.ts";
 
-/** "1, 2 and 4" */
-export function list(items: readonly (string | number)[]): string {
-  return joinList(items, " and ");
-}
-
-/** "S1, S2 and S4", "S1 to S5" */
-export function servers(sids: readonly number[]): string {
-  return list(formatServerRanges(sids, " to "));
-}
+export { list, plural, pluralForm, servers };
 
 /** "S1-S5 and S7" */
 export function shortServers(sids: readonly number[]): string {
@@ -30,15 +23,6 @@ export function anyServer(sids: readonly number[]): string {
 /** "S3, S1, S2" */
 export function serversInOrder(sids: readonly number[]): string {
   return sids.map((sid) => `S${sid}`).join(", ");
-}
-
-/** "1 vote", "3 votes" */
-export function plural(count: number, one: string, many = `${one}s`): string {
-  return `${count} ${pluralForm(count, one, many)}`;
-}
-
-export function pluralForm(of: number | readonly unknown[], one: string, many: string): string {
-  return (typeof of === "number" ? of : of.length) === 1 ? one : many;
 }
 
 /** The form of "to be" for a subject of this size. */

@@ -1,14 +1,8 @@
+import { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers } from "../text/words.zh-CN.ts";
 import type { ShownSupport, Support } from "../trace/cluster/quorum.ts";
 import { formatDuration, formatDurationSpan, type Span } from "./format-numbers.ts";
-import { formatServerRanges } from "./format-server-lists.ts";
 
-export function list(items: readonly (string | number)[]): string {
-  return items.join("、");
-}
-
-export function servers(sids: readonly number[]): string {
-  return list(formatServerRanges(sids, "-"));
-}
+export { list, padAfterChinese, padBeforeChinese, padWithinChinese, servers };
 
 export function serversInOrder(sids: readonly number[]): string {
   return list(sids.map((sid) => `S${sid}`));
@@ -57,20 +51,4 @@ export function duration(ms: number): string {
 
 export function durationSpan(ms: Span): string {
   return formatDurationSpan(ms, "秒");
-}
-
-// Chinese typography puts a space between Chinese characters and ASCII text.
-
-/** For text that follows Chinese. */
-export function padAfterChinese(text: string): string {
-  return /^[!-~]/.test(text) ? ` ${text}` : text;
-}
-
-/** For text that precedes Chinese. */
-export function padBeforeChinese(text: string): string {
-  return /[!-~]$/.test(text) ? `${text} ` : text;
-}
-
-export function padWithinChinese(text: string): string {
-  return padAfterChinese(padBeforeChinese(text));
 }

@@ -1,7 +1,7 @@
+import * as errorsEn from "../errors/messages.en.ts";
+import * as errorsZh from "../errors/messages.zh-CN.ts";
 import * as tableEn from "./election-table.en.ts";
 import * as tableZh from "./election-table.zh-CN.ts";
-import * as errorsEn from "./errors.en.ts";
-import * as errorsZh from "./errors.zh-CN.ts";
 import * as headingsEn from "./headings.en.ts";
 import * as headingsZh from "./headings.zh-CN.ts";
 import { createLookupWithProgram, createMessageLookup, type Language } from "./languages.ts";

@@ -1,6 +1,6 @@
 import type { ErrorCode, MessagePart } from "../../core/errors/error-codes.ts";
 import { InputError } from "../../core/errors/input-error.ts";
-import { phrases } from "../../core/messages/errors.en.ts";
+import { phrases } from "../../core/errors/messages.en.ts";
 import { BrokenArchiveError } from "../archives/byte-stream.ts";
 
 /** Rethrows an error that is not from node:fs, a BrokenArchiveError or an InputError. */

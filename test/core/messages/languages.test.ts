@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { formatServerRanges } from "../../../src/core/messages/format-server-lists.ts";
 import { createMessageLookup, languageOfLocale, languages } from "../../../src/core/messages/languages.ts";
 import { tableMessagesOf } from "../../../src/core/messages/translations.ts";
+import { formatServerRanges } from "../../../src/core/text/format-lists.ts";
 
 test.each([
   ["", "en"],

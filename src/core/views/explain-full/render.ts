@@ -1,12 +1,12 @@
 import type { Explanation, Fact, Part, Unknown } from "../../explain/explanation.ts";
 import { filterExplanation, includesSelectedServer, roundOf, stepNumbers } from "../../explain/filter.ts";
 import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
-import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
 import { electionTableMessagesOf, type TableMessages } from "../../messages/translations.ts";
 import type { Block } from "../../render/document.ts";
 import { buildHeadingBlock } from "../../render/headings.ts";
 import type { Symbols } from "../../render/style.ts";
+import { formatServerRanges } from "../../text/format-lists.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import type { ExplanationSelection } from "./context.ts";

@@ -1,8 +1,8 @@
 import type { Explanation } from "../../explain/explanation.ts";
 import { findExecutedBranches, type JavaBranch, javaBranches } from "../../explain/java-branches.ts";
-import { formatServerRanges } from "../../messages/format-server-lists.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
 import type { Block } from "../../render/document.ts";
+import { formatServerRanges } from "../../text/format-lists.ts";
 import type { SourceTourMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zhCN from "./messages.zh-CN.ts";

@@ -1,4 +1,4 @@
-import { formatServerRanges } from "../../../core/messages/format-server-lists.ts";
+import { formatServerRanges } from "../../../core/text/format-lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
 import type { ServerName } from "../model/diagnosis.ts";
 

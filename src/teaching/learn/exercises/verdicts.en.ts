@@ -1,5 +1,5 @@
-import { joinList } from "../../../core/messages/format-server-lists.ts";
 import { plural, pluralForm, servers } from "../../../core/messages/grammar.en.ts";
+import { joinList } from "../../../core/text/format-lists.ts";
 import type { AllowedStep } from "./exercises.ts";
 import type { Miss, Refusal, Verdict } from "./judge.ts";
 
