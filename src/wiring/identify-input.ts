@@ -1,6 +1,6 @@
 /** Says what an argument is, after a command has failed to read it. */
 
-import type { InputKind } from "../core/errors/error-codes.ts";
+import type { InputKind } from "../core/errors/error-catalog.ts";
 import { InputError } from "../core/errors/input-error.ts";
 import { builtinDescription } from "../core/importers/builtin-scenarios.ts";
 import { splitList } from "../core/text/split-list.ts";

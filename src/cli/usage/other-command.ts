@@ -1,7 +1,8 @@
 /** Names the right command if a command was given the input of another. */
 
 import type { Command } from "commander";
-import type { ErrorCode, InputKind } from "../../core/errors/error-codes.ts";
+import type { InputKind } from "../../core/errors/error-catalog.ts";
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
 import type { LocatedError } from "../../core/errors/input-error.ts";
 import { toInputArgument } from "../../core/text/shell-quote.ts";
 import { isPipe } from "../../real-ensembles/files/file-system.ts";

@@ -1,5 +1,5 @@
-import { type ErrorMessages, formatByCode } from "../errors/error-catalog.ts";
-import type { ErrorCode } from "../errors/error-codes.ts";
+import { formatByCode } from "../errors/error-catalog.ts";
+import type { ErrorCode, ErrorMessages } from "../errors/error-codes.ts";
 import { messages as en } from "../errors/messages.en.ts";
 
 const english = /* @__PURE__ */ en();
