@@ -1,4 +1,5 @@
 import { isLoopback, isSameHost } from "../../../../core/formats/hosts.ts";
+import { splitLines } from "../../../../core/text/line-and-column.ts";
 import type { Evidence } from "../../model/finding.ts";
 import type { Document } from "../pasted-text/document.ts";
 
@@ -67,6 +68,10 @@ export function readLocalHostNames(whole: Document): LocalHostName[] {
     });
   }
   return [...found.values()].filter(({ address }) => isLoopback(address));
+}
+
+export function hasLoopbackEntry(text: string): boolean {
+  return splitLines(text).some((line) => isLoopback(parseHostsLine(line)?.address ?? ""));
 }
 
 /** An empty line, a comment, or the entry of an IPv6 address. */
