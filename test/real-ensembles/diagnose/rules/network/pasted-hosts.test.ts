@@ -6,6 +6,12 @@ const others = "::1 localhost ip6-localhost\n\n# ensemble\n192.0.2.11 zk1\n192.0
 const pasted = (lines: string) => ({ "zoo.cfg": config, "notes.txt": `My hosts file:\n\n${lines}` });
 const wrong = `127.0.0.1 localhost zk2\n${others}`;
 const reported = { severity: "error", sids: [2], addresses: ["zk2/127.0.0.1"] };
+const leading = [
+  "QuorumPeer@1549] - LEADING",
+  "Leader@1519] - Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000",
+]
+  .map((text) => `2026-03-02 10:00:01,000 [myid:2] - INFO  [QuorumPeer[myid=2]:${text}\n`)
+  .join("");
 
 testInputs("loopback", [
   ["a hosts file follows a prompt", pasted(`[root@zk2 ~]# cat /etc/hosts\n${wrong}`), reported],
@@ -26,5 +32,6 @@ testInputs("loopback", [
   ["the prompt shows another host", pasted(`[root@zk1 ~]# cat /etc/hosts\n${wrong}`)],
   ["all servers are on one machine", pasted("127.0.0.1 localhost\n127.0.0.1 zk1 zk2 zk3\n192.0.2.1 db\n")],
   ["one line stands alone", pasted(`127.0.0.1 zk2\nwas suggested for /etc/hosts, but I have:\n${others}`)],
+  ["the server on that host is serving", { ...pasted(wrong), "zk2.log": leading }],
   ["the servers are containers", { ...composeFile(officialServices()), "notes.txt": wrong }],
 ]);

@@ -34,6 +34,16 @@ const adopted = (lines: string, enabled = true) => ({
   myid: "1\n",
 });
 
+const failure = (second: number) =>
+  `2026-03-02 10:00:${second},310 [myid:1] - WARN  [QuorumConnectionThread-[myid=1]-2:QuorumCnxManager@401] - Cannot open channel to 3 at election address /0.0.0.0:3888\njava.net.ConnectException: Connection refused\n`;
+const failures = [10, 30, 50].map(failure).join("");
+const leads = [
+  "QuorumPeer@1549] - LEADING",
+  "Leader@1519] - Have quorum of supporters, sids: [[1, 2]]; starting up and setting last processed zxid: 0x100000000",
+]
+  .map((text) => `2026-03-02 10:00:51,000 [myid:1] - INFO  [QuorumPeer[myid=1]:${text}\n`)
+  .join("");
+
 const oneMachine =
   "server.1=0.0.0.0:2888:3888;2181\nserver.2=localhost:2889:3889;2182\nserver.3=localhost:2890:3890;2183\n";
 const spreads = (...sids: number[]) => ({ severity: "warning", spreads: true, sids });
@@ -47,6 +57,7 @@ testInputs("wildcard-address", [
   ["zoo.cfg enables it", { "zoo.cfg": settings(true) + list }, spreads(3)],
   ["zoo.cfg disables it", { "zoo.cfg": settings(false) + list }, onlyOldReleases],
   ["the address has spread to another server", adopted(list), spreads(3)],
+  ["the server that connects to it is serving", { ...adopted(list), "zk1.log": failures + leads }, spreads(3)],
   ["zoo.cfg disables it for a dynamic file", adopted(list, false), onlyOldReleases],
   ["only the dynamic file is given", { [dynamicFile]: list }, spreads(3)],
   ["only an earlier dynamic file has the address", { ...adopted(realList), "zoo.cfg.dynamic.1": list }],
@@ -55,9 +66,7 @@ testInputs("wildcard-address", [
 ]);
 
 test("a failed connection to the address that has spread gets one fix, which is no rolling restart", async () => {
-  const failure = (second: number) =>
-    `2026-03-02 10:00:${second},310 [myid:1] - WARN  [QuorumConnectionThread-[myid=1]-2:QuorumCnxManager@401] - Cannot open channel to 3 at election address /0.0.0.0:3888\njava.net.ConnectException: Connection refused\n`;
-  const files = { ...adopted(list), "zk1.log": [10, 30, 50].map(failure).join("") };
+  const files = { ...adopted(list), "zk1.log": failures };
   const { code, out } = await run(["diagnose", ...Object.keys(files)], { files });
   const text = out.replace(/\s+/g, " ");
   expect([code, text.match(/\w+ \[[a-z-]+\]/g)]).toEqual([1, ["Error [wildcard-address]"]]);
