@@ -161,6 +161,13 @@ describe("the former leader is cut off, and rejects clients", () => {
     expect(code).not.toBe(0);
   });
 
+  test("--ignore accepts the server, if it has rejected clients long enough for a finding", async () => {
+    const isRejection = ({ text }: Line) => /Close of session|not running/.test(text);
+    const cut = cutEach(whole, (lines, sid) => (sid === 3 ? lines.filter(isRejection) : lines.slice(-100)));
+    expect(await ask("diagnose", cut)).toMatchObject({ code: 1, out: expect.stringContaining("[not-serving]") });
+    expect(await ask("diagnose", cut, "--ignore", "not-serving")).toMatchObject({ code: 0 });
+  });
+
   test("the report names the file, if nothing shows the server's id", async () => {
     const { "zk3.log": third = "", ...others } = filesOf(logs);
     const { out, code } = await diagnose({ ...others, "gamma.log": third.replaceAll("[myid:3]", "[myid:]") });
@@ -249,6 +256,16 @@ describe('a log without the line "LEADING" before "LEADER ELECTION TOOK"', () =>
   test("is an excerpt if it has the election", async () => {
     const { opening } = await cutLeader((lines) => lines.filter((line) => !isRoleLine(line)));
     expect(opening).toContain("These lines are an excerpt.");
+  });
+
+  test.each([/TOOK|quorum of/, /TOOK|global session/])("is an excerpt if grep %s hides an outage", async (pattern) => {
+    const outage = logsAt("two-killed", "t45");
+    const { opening, code } = await ask(
+      "diagnose",
+      cutEach(outage, (lines) => lines.filter(({ text }) => pattern.test(text))),
+    );
+    expect(opening).toContain("These lines are an excerpt.");
+    expect(code).toBe(4);
   });
 });
 

@@ -41,7 +41,7 @@ describe("the caution about a wiped server", () => {
     expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect explain.*\n- .{2,4}：启动 S1、S2。\n/);
   });
 
-  test("begins with a copy, names the absent voter if there is a leader, and ends with the usual case", async () => {
+  test("begins with a copy, and names the absent voter if there is a leader", async () => {
     expect(await print(outage)).toContain(
       "- Caution: before you start or repair a server, back up its dataDir and dataLogDir",
     );
