@@ -165,7 +165,9 @@ describe("the former leader is cut off, and rejects clients", () => {
     const isRejection = ({ text }: Line) => /Close of session|not running/.test(text);
     const cut = cutEach(whole, (lines, sid) => (sid === 3 ? lines.filter(isRejection) : lines.slice(-100)));
     expect(await ask("diagnose", cut)).toMatchObject({ code: 1, out: expect.stringContaining("[not-serving]") });
-    expect(await ask("diagnose", cut, "--ignore", "not-serving")).toMatchObject({ code: 0 });
+    const { opening, code } = await ask("diagnose", cut, "--ignore", "not-serving");
+    expect(opening).toContain("S3 rejects clients at the end of its log.");
+    expect(code).toBe(0);
   });
 
   test("the report names the file, if nothing shows the server's id", async () => {
@@ -230,6 +232,38 @@ describe("the last of three servers rejects clients", () => {
 
   test("a few seconds of rejections are no error while the others may be a quorum", async () => {
     expect(await listFindings(only(logs, [1, 2]))).toEqual([]);
+  });
+
+  test("nor are rejections that last no longer than an election", async () => {
+    const atOnce = (line: Line) => ({ ...line, text: line.text.replace(/ 14:03:5\d,/, " 14:03:58,") });
+    expect(await listFindings(cutEach(logs, (lines, sid) => (sid === 2 ? lines.map(atOnce) : lines)))).toEqual([]);
+  });
+});
+
+describe("the leader names a follower whose log has only warnings", () => {
+  const logs = logsAt("uneven", "writes-and-tcp-checks");
+  const endMs = logs.get(3)?.at(-1)?.ms ?? 0;
+  const warn = (ms: number, message: string): Line => {
+    const at = new Date(ms).toISOString().slice(0, 23).replace("T", " ").replace(".", ",");
+    return { ms, text: `${at} [myid:1] - WARN  [NIOWorkerThread-1:NIOServerCnxn@380] - ${message}\n` };
+  };
+  const rejection = (ms: number) => warn(ms, "Close of session 0x0\njava.io.IOException: ZooKeeperServer not running");
+  const diagnose = (first: readonly Line[]) =>
+    ask(
+      "diagnose",
+      cutEach(logs, (lines, sid) => (sid === 1 ? first : lines)),
+    );
+
+  test("it does not count as a follower if they end with rejections", async () => {
+    const { opening, code } = await diagnose(Array(50).fill(rejection(endMs)));
+    expect(opening).toContain("S1 rejects clients");
+    expect(code).toBe(4);
+  });
+
+  test("a rejection raises no doubt if the log goes on long after it", async () => {
+    const { opening, code } = await diagnose([rejection(endMs - 20_000), warn(endMs, "Unexpected exception")]);
+    expect(opening).not.toContain("rejects");
+    expect(code).toBe(0);
   });
 });
 
