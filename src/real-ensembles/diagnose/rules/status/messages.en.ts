@@ -17,7 +17,7 @@ const roles: Readonly<Record<string, string>> = {
 
 function notServingFix(name: string, restartedAt: string | undefined): Advice {
   return restartedAt === undefined
-    ? advice`These lines do not show the cause. Check whether ${name} has a leader (${command("echo srvr | nc HOST 2181")}), and provide the logs of the other servers.`
+    ? advice`These lines do not show the cause. Check whether ${name} has a leader (${command("echo srvr | nc HOST 2181")}), and provide the complete logs of all servers.`
     : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg). Also check whether a large snapshot makes startup slow. Provide the logs of the other servers.`;
 }
 

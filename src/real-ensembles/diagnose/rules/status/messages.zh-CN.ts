@@ -9,7 +9,7 @@ import { isPodHost } from "../../parse/addresses.ts";
 
 function notServingFix(name: string, restartedAt: string | undefined): Advice {
   return restartedAt === undefined
-    ? advice`这些日志没有说明原因。检查${name}是否有 Leader（${command("echo srvr | nc HOST 2181")}），并提供其他服务器的日志。`
+    ? advice`这些日志没有说明原因。检查${name}是否有 Leader（${command("echo srvr | nc HOST 2181")}），并提供所有服务器的完整日志。`
     : `${name.trimStart()}在 ${timeOf(restartedAt)} 重启过，之前没有记录任何错误。检查进程是否被杀（例如内存不足，见 dmesg），以及快照是否太大、导致启动缓慢。请同时提供其他服务器的日志。`;
 }
 
