@@ -63,6 +63,7 @@ const ran = await run(three, { protocol: "raft", set: { "raft.preVote": true } }
 assert.equal(JSON.parse(traceText(ran).split("\n")[0]).protocol, "raft");
 assert.match(await table(three, { format: "svg", language: "zh-CN" }), /<svg/);
 assert.match(await table(three, { format: "csv" }), /^section,t,electionEpoch,round,server,event/);
+assert.equal(JSON.parse(await table(three, { format: "document" })).type, "election-table");
 assert.equal(JSON.parse(await explain(three, { format: "json" })).answer.leader, 2);
 assert.equal(JSON.parse(await compare(three, { protocols: ["zookeeper"], format: "json" })).rows[0].leader, 2);
 assert.equal((await traceLogs({ "pods.log": stored("logs/pods.log") })).result.leader, 2);

@@ -178,3 +178,10 @@ export const namesRoles: All.ClusterDescription = { servers: 3, steps: [{ stop: 
 
 // Since 1.12.0
 export const namesHosts: All.ClusterDescription = { release: "3.9.4", servers: [{ sid: 1, name: "red", host: "zk1" }] };
+
+// Since 1.13.0
+const tableDocument: All.ElectionTableDocument = JSON.parse(await table(ran, { format: "document" }));
+const tableRow: All.ElectionTableDocumentRow | undefined = tableDocument.rows[0];
+export const tableRound: number | null | undefined = tableRow?.round;
+export const tableCells: readonly All.ElectionTableDocumentCell[] | undefined = tableRow?.servers;
+export const tableCounts: readonly All.ElectionTableDocumentCount[] | undefined = tableRow?.counts;
