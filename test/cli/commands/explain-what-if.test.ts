@@ -129,3 +129,12 @@ test("an election after a heal takes the time from the heal to the decision", as
   expect((await run(["explain", ...flags])).out).toMatch(/heals\.\n.*\+202 ms +S5 has had a quorum/s);
   expect((await run(["explain", ...flags, "--what-if", "2.down"])).out).toMatch(/ms +. 202 +. 202 /);
 });
+
+test.each([
+  ["was on a disk before the run", "--zxid 8,8,9 --start 1+2+3 --what-if 3.zxid=8"],
+  ["is accepted and then lost", "deposed-leader --what-if 4.down"],
+])("a write that %s is not called refused", async (_, flags) => {
+  const { out } = await run(["explain", ...flags.split(" ")]);
+  expect(out).toContain("would still lead");
+  expect(out).not.toContain("refused");
+});
