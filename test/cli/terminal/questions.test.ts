@@ -46,6 +46,8 @@ test.each([
   ["为什么5号不是leader？", "--why-not 5 --lang zh-CN"],
   ["为什么是2号而不是4号", "--why-not 4 --lang zh-CN"],
   ["Who leads now, and why?", "--brief"],
+  ["为什么S1没有当上leader？", "--why-not 1 --lang zh-CN"],
+  ["为什么S2赢了", "--brief --lang zh-CN"],
   ["4号为什么没有当选", "--why-not 4 --lang zh-CN"],
   ["服务器4怎么没当选", "--why-not 4 --lang zh-CN"],
   ["why not S4 ?", "--why-not 4"],
@@ -104,6 +106,10 @@ test.each([
   [paused, "why did the election take so long?", "Why 10 s later?", "timed out waiting for S3"],
   [paused, "what does the star mean?", "vote for another server", "S1 changed its vote to S2"],
   [`${paused} --lang zh-CN`, "为什么要等10秒", "为什么是 10 秒后", "syncLimit"],
+  [paused, "why the new election?", "When is there an election?", "when the leader fails"],
+  [paused, "why does S1 vote for S2 and not for itself?", "vote for another server", "S1 changed its vote to S2"],
+  [`${paused} --lang zh-CN`, "S1为什么投给S2", "改投", "S1 改投 S2"],
+  ["no-quorum", "what if S3 starts?", 'runs "start 3"', "S3 starts"],
   [healed, "how did S5 get the writes?", "get the data", "Step 4: S4 and S5 lacked the writes"],
   [healed, "how many servers can fail?", "When is the service available?", "More: zk-elect rules service"],
   ["five-server-restart", "where does the 207 ms come from?", "How long could clients", "207 ms"],
@@ -138,6 +144,25 @@ test("a next step runs only when it is picked, and Enter only closes the menu", 
   expect(closed).toBe(last);
   expect(refused).toMatch(/^The list has no such number/);
   expect(picked).toContain("2. S2 fails");
+});
+
+test("a what-if that no entry runs is told to type a step, which works while the menu is open", async () => {
+  const [, , menu, typed] = await typeLines(`simulate ${paused} --play`, ["99", "what if S1 pauses?", "pause 1"]);
+  expect(menu).toContain('type a step to try it, such as "pause 1"');
+  expect(typed).toContain("2. S1 pauses");
+});
+
+test("the menu offers to heal the network only while it is split", async () => {
+  const lines = ["99", "what if the network heals?"];
+  const [, , whileSplit] = await typeLines("simulate --servers 3 --leader 3 --partition 3/1,2 --play", lines);
+  const [, , afterwards] = await typeLines("simulate --servers 3 --leader 3 --partition 3/1,2 --heal --play", lines);
+  expect(whileSplit).toContain('runs "heal"');
+  expect(afterwards).not.toContain('runs "heal"');
+});
+
+test("of many notes, an answer keeps the latest, and counts the others", async () => {
+  const answered = await pick("--servers 9 --start 1,2,3,4,5", "what does the star mean?", "vote for another server");
+  expect(answered).toMatch(/leaves out 1 earlier note\.\)\nStep 3: .*\nStep 5: /s);
 });
 
 test.each(
