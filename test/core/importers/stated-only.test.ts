@@ -32,6 +32,13 @@ sampleEach([
   ["五台服务器，5号是leader，1号和2号相继宕机。", "--fail 1 --fail 2"],
   ["五台服务器，5号是leader，1号宕机，2号也相继宕机。", "--fail 1 --fail 2"],
   ["五台服务器，5号是leader。1号、2号与3号都失联了。", "--partition 1,2,3/4,5"],
+  ["Five servers, S5 is the leader, kill S5, S4 will win.", "--fail 5"],
+  ["Five servers, S5 is the leader, kill S5, S4 and S3.", "--fail 5,4,3"],
+  ["五台服务器，5号是leader，停掉5号，3号和4号重新选举。", "--fail 5"],
+  ["五台服务器，5号是leader，停掉5号，4号也挂了。", "--fail 5 --fail 4"],
+  ["Five servers. S5 leads. We stop S1, S2 and S5 for an upgrade.", "--fail 1,2,5"],
+  ["五台服务器，5号是leader。停掉zk1，zk2，zk3服务。", "--fail 1,2,3"],
+  ["Five servers. S5 leads. The network splits into {4,5} and {1,2,3}, and S3 wins.", "--partition 4,5/1,2,3"],
 ])("an event happens only to the servers that its clause names: %s", async (text, steps) => {
   expect(await flagsOf(text)).toBe(`--servers 5 --leader 5 ${steps}`);
 });
@@ -42,11 +49,20 @@ sampleEach([
   "1号、2号与leader失联。",
   "停掉4号，1号宕机。",
   "Kill S5, S2 wins.",
+  "Kill S5, S2 then takes over.",
+  "Kill S5, S4, S2 explodes.",
+  "停掉5号，4号接任。",
   "observer是4号，2号和4号挂了。",
   "S1 dies, then S2, S4 is moved.",
 ])("a list of servers that may hold two subjects is refused: %s", async (sentence) => {
   const problems = await problemsOf(`Five servers. S5 leads. ${sentence}`, "f");
   expect(problems).toEqual([expect.stringMatching(/^f:1:25: .* is not understood.* --servers 5 --leader 5/)]);
+});
+
+test("a comma ends the list after the leader that was just named, but only before a known verb", async () => {
+  const beginning = "三台服务器，server2是leader，kill掉server2，";
+  expect(await flagsOf(`${beginning}server1最新的ZXID是122。`)).toBe("--servers 3 --zxid 122,-,- --leader 2 --fail 2");
+  expect(await flagsOf(`${beginning}server1接任。`)).toBeUndefined();
 });
 
 const leaderCrashes = "Five servers. S3 is the leader. S3 crashes.";
