@@ -72,6 +72,7 @@ test.each([
   [`${twoZxids} S3 crashes.`, "--servers 5 --zxid 9,8,-,-,- --leader 3 --fail 3", [3]],
   [`${twoZxids} S3 pauses.`, "--servers 5 --zxid 9,8,-,-,- --leader 3 --pause 3", []],
   [`${twoZxids} S3 crashes. S5 restarts.`, "--zxid 9,8,-,-,- --fail 5 --leader 3 --fail 3 --restart 5", [3]],
+  [`${twoZxids} S3 crashes. S5 starts.`, "--zxid 9,8,-,-,- --fail 5 --leader 3 --fail 3 --restart 5", [3]],
   [`${twoZxids} S3 crashes. S1 and S2 are left.`, "--fail 4,5 --leader 3 --fail 3", [3, 4, 5]],
   [twoZxids, "--fail 4,5 --leader 3", [4, 5]],
   ["Five servers. S1 has zxid 8, S2 has zxid 8, S4 has zxid 7. Who wins?", "--zxid 8,8,-,7,- --start 1+2+4", [3, 5]],
@@ -93,10 +94,25 @@ test("a refusal shows no start or zxid for the servers that a list leaves out", 
   expect(problems).toEqual([expect.stringMatching(/simulate --servers 5 --zxid 9,8,-,-,- --leader 3$/)]);
 });
 
+test("a refusal does not keep a clause whose exception is unclear", async () => {
+  const problems = await problemsOf("Three servers. S3 leads. The followers crash, except the old one.", "f");
+  expect(problems).toEqual([expect.stringMatching(/simulate --servers 3 --leader 3$/)]);
+});
+
+test("a refusal does not take a list for the whole ensemble if a larger size follows", async () => {
+  const problems = await problemsOf(
+    "S1 has zxid 9. S2 has zxid 8. S1 leads. S1 explodes. There are five servers.",
+    "f",
+  );
+  expect(problems).toEqual([expect.stringContaining('"S1 explodes." is not understood')]);
+  expect(problems[0]).not.toContain("Understood so far");
+});
+
 test.each([
   ["S1 zxid=9\nS2\nS3 zxid=8", [9n, 9n, 8n]],
   ["第1台 zxid=8\n第2台 zxid=7\n第3台 zxid=9", [8n, 7n, 9n]],
   ["虚拟机1 zxid=8\n虚拟机2 zxid=7\n虚拟机3 zxid=9", [8n, 7n, 9n]],
+  ["Four servers. Server 2: zxid 7, server 3: zxid 8. Server 1, server 4: zxid 9.", [9n, 7n, 8n, 9n]],
   ["S1 and S2: zxid 8, S3: zxid 9", [8n, 8n, 9n]],
 ])("each server of a list gets its own zxid, or else the highest: %j", async (text, zxids) => {
   expect((await read(text, "f")).servers.map(({ zxid }) => zxid)).toEqual(zxids);
