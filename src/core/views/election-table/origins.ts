@@ -1,6 +1,8 @@
 /**
  * Adds a row `zxid` or `epoch` wherever the reader would otherwise meet an unexplained number. The rule: every number
- * in a vote is given by the scenario, or stands earlier in its candidate's column. With `--zxids 5,3,8`:
+ * in a vote is given by the scenario, or stands earlier in its candidate's column.
+ *
+ * With `simulate --zxid 5,3,8 --fail 3 --fail 2 --start 2`:
  *
  *                     S1        S2         S3
  *    1. S3 fails      LOOKING   LOOKING    down
