@@ -27,7 +27,7 @@ export interface WriteOutcome {
   readonly isCommitted: boolean;
   /** Only for writes from before the trace that are not known to be committed: why they may have been. */
   readonly mayBeConfirmed: PossibleConfirmation | undefined;
-  /** The given epochs and zxids put the writes at risk, and no step wiped a disk. */
+  /** The given epochs and zxids cause the loss, and not a step. */
   readonly isOddStart: boolean;
   /** Undefined for writes from before the trace. If committed writes span several proposals, this is the first. */
   readonly proposal: WriteLedger["proposals"][number] | undefined;
@@ -123,7 +123,7 @@ function findOutcome(ids: ZxidRange, ledger: WriteLedger): WriteOutcome | undefi
     leader,
     isCommitted,
     mayBeConfirmed,
-    isOddStart: mayBeConfirmed === "quorum" && isAtRiskFromStart(ids, ledger),
+    isOddStart: mayBeConfirmed === "quorum" && isLostByGivenValues(ids, ledger),
     proposal,
     lastProposal,
     omission,
@@ -152,8 +152,11 @@ function findEarlierConfirmation(ids: ZxidRange, ledger: WriteLedger): PossibleC
   return findPossibleConfirmation(ledger.cluster, initialHolders, hasWipe);
 }
 
-function isAtRiskFromStart(ids: ZxidRange, { cluster, atFirst, wipes }: WriteLedger): boolean {
-  return wipes.length === 0 && canWinWithoutWrite(cluster, findServersWithRange(atFirst, ids));
+/** The first leader without the writes decides. What happens after it has started serving is not the cause. */
+function isLostByGivenValues(ids: ZxidRange, ledger: WriteLedger): boolean {
+  const first = ledger.omissions.find((omission) => omission.ids.has(ids));
+  if (!first || findWipesBefore(first, ids, ledger).length > 0) return false;
+  return canWinWithoutWrite(ledger.cluster, first.serving.event.sid, findServersWithRange(ledger.atFirst, ids));
 }
 
 /** Without an omission, returns every wipe that removed the writes. */

@@ -81,7 +81,9 @@ const oddStart = "A real ensemble reaches the given epochs and zxids only throug
 test.each([
   "--zxid 8,10,9 --epoch 2,1,1",
   "--zxid 8,10,9 --epoch 2,1,1 --start 1+2+3 --fail 1",
-  "--zxid 9,9,8,9,7 --epoch 1,1,2,3,1 --down 4",
+  "--zxid 9,9,8 --epoch 2,1,2 --down 1",
+  "--zxid 9,9,8,9,7 --epoch 1,1,2,2,1 --down 4",
+  "--zxid 8,9,9 --epoch 2,1,1 --start 1+2+3 --stop 2 --wipe 2 --start 2",
 ])("if the given values cause the loss, the headline keeps to the election: %s", async (flags) => {
   for (const text of [await runSimulate(flags), await runExplain(flags)]) {
     expect(text).not.toContain("may have been acknowledged");
@@ -95,14 +97,31 @@ const crashAfterEpoch = `
 zxids: [8, 9, 9]
 steps: [{ start: [1, 3] }, { fail: [1], at: epoch-written, for: 1 }, { fail: [3] }, { start: [1, 2] }]`;
 
+const crashBesideOddServer = `
+servers:
+  - { sid: 1, zxid: 8, epoch: 2, group: 1 }
+  - { sid: 2, zxid: 8, epoch: 1, group: 1, weight: 2 }
+  - { sid: 3, zxid: 9, epoch: 1, group: 1, weight: 2 }
+  - { sid: 4, zxid: 9, epoch: 1, group: 1, weight: 2 }
+steps: [{ start: [2, 3] }, { fail: [2], at: epoch-written, for: 1 }, { fail: [3] }, { start: [2, 4] }]`;
+
 test.each([
   ["a wipe", "--zxid 9,9,7 --start 3 --wipe 2 --start 2"],
   ["a wipe beside odd values", "--zxid 8,10,9 --epoch 2,1,1 --wipe 3 --start 1+3"],
   ["a crash after the new epoch is written", "crash.yaml"],
+  ["such a crash, while the server with the odd epoch stays off,", "beside.yaml"],
+  ["an election that correct servers can reach", "--zxid 9,9,8 --epoch 3,1,2 --down 1"],
 ])("a loss through %s keeps its headline, and does not blame the given values", async (_, flags) => {
-  const text = await runSimulate(flags, { "crash.yaml": crashAfterEpoch });
+  const text = await runSimulate(flags, { "crash.yaml": crashAfterEpoch, "beside.yaml": crashBesideOddServer });
   expect(text).toContain("lost that may have been acknowledged");
   expect(text).not.toContain(oddStart);
+});
+
+test("a later loss through a step keeps its headline, even if the given values have caused another", async () => {
+  const steps = "--start 1+2+3 --write 1 --stop all --wipe 1,2,3 --start 1+2+3";
+  const text = await runSimulate(`--zxid 8,9,9 --epoch 2,1,1 ${steps}`);
+  expect(text).toMatch(/^[^.]*acknowledged writes are lost/);
+  expect(text).toContain(oddStart);
 });
 
 test("a loss from real data directories keeps its headline, even if their epochs cause it", async () => {
