@@ -92,6 +92,8 @@ describe("other files in a folder", () => {
     const { io, listener } = createContext({ ...log, "app.yaml": compose, "compose.yaml": compose, "a.txt": srvr });
     const { filter } = await findDiagnosisInputs(["."], io, listener);
     expect(filter.possiblyUnrelatedFiles).toEqual(new Set(["./a.txt", "./app.yaml"]));
+    const named = await findDiagnosisInputs([".", "app.yaml"], io, listener);
+    expect(named.filter.possiblyUnrelatedFiles).toEqual(new Set(["./a.txt"]));
   });
 });
 

@@ -22,3 +22,12 @@ test.each([
   });
   expect(findings.filter(({ kind }) => kind === "data-lost").map(({ past }) => past)).toEqual([true]);
 });
+
+test("a start with the copy of S1 ends the loss, although S1 voted and has no log", async () => {
+  const { findings } = await diagnoseFiles({
+    "zoo.cfg": threeServers,
+    "zk2.log": logOf(2, ...emptied(2), ...startsWith(20_000, 2, copy)),
+    "zk3.log": logOf(3, ...emptied(3), ...startsWith(20_000, 3, copy)),
+  });
+  expect(findings.filter(({ kind }) => kind === "data-lost").map(({ past }) => past)).toEqual([true]);
+});
