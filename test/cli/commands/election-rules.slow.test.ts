@@ -178,10 +178,10 @@ test.each([
 test.each([
   ["2888:3888", "ports"],
   ["2181:2181", "ports"],
-  ["Getting a diff from the leader 0x100000000", "DIFF"],
+  ["Getting a diff from the leader 0x100000000", '  What does "DIFF" mean?'],
   ["Notification: 3 (n.leader), 0x100000000 (n.zxid), 0x1 (n.round), LOOKING (n.state)", "notification"],
-])("rules %s is not about a zxid", async (phrase, term) => {
-  expect((await run(["rules", phrase])).out.split("\n").slice(0, 3)).toContain(term);
+])("rules %s is not about a zxid", async (phrase, line) => {
+  expect((await run(["rules", phrase])).out.split("\n").slice(0, 3)).toContain(line);
 });
 
 test("the example of rules 1:0 shows that zxid, and a write before the failure removes it", async () => {

@@ -23,7 +23,12 @@ const otherScenarioNames = scenarioNames.filter((name) => !zooKeeperScenarioName
 
 /** For each schema name, the command lines whose output must match that schema. */
 const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>> = {
+  "election-table": [
+    ...zooKeeperScenarioNames.map((name) => `simulate ${name} --format document`),
+    ...["leader-crash", "partition"].map((name) => `trace logs/${name} --all --format document`),
+  ],
   explanation: [
+    "explain --zxid 8,9,9 --epoch 2,1,1 --json",
     ...scenarioNames.map((name) => `explain ${name} --json`),
     ...otherScenarioNames.map((name) => `explain ${name} --format document`),
     ...["json", "document"].map((format) => `explain raft-no-quorum --brief --format ${format}`),

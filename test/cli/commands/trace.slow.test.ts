@@ -217,7 +217,7 @@ describe("an error is reported in one line", () => {
     [["leader-crash", "--election", "0"], '--election: expected an election number (1 or higher), found "0"\n'],
     [["leader-crash", "--list", "--replay"], "--replay: this cannot be used with --list\n"],
     [["leader-crash", "--list", "--format", "svg"], "--format: this cannot be used with --list\n"],
-    [["leader-crash", "--format", "document"], "--format document: this option can be used only with --list\n"],
+    [["leader-crash", "--format", "document", "--messages"], "use --format csv\n"],
     [["leader-crash", "--all", "--election", "1"], "--election: this cannot be used with --all\n"],
   ])("for the arguments %j", async (argv, message) => {
     const { code, out, err } = await trace(...argv);
