@@ -1,6 +1,6 @@
 import type { TimeSpan } from "../../logs/server-states/state-context.ts";
 import type { StateChange } from "../../logs/server-states/state-recorder.ts";
-import { type Facts, graceMs } from "../facts/facts.ts";
+import { type Facts, graceMs, mayLackTimeout } from "../facts/facts.ts";
 
 /** A time without service. It ends at the end of the logs if `end` is undefined. */
 export interface Gap extends TimeSpan {
@@ -23,8 +23,10 @@ interface Period {
 export function findGaps(
   changes: readonly StateChange[],
   isServing: (change: StateChange) => boolean | undefined,
-  { states, endMs, isExcerpt }: Facts,
+  facts: Facts,
 ): Gap[] {
+  const { states, endMs } = facts;
+  const mayLackCause = mayLackTimeout(facts);
   const complete = changes.filter(({ ms }) => ms >= states.completeSinceMs);
   const periods = splitIntoPeriods(complete, isServing);
   const gaps: Gap[] = [];
@@ -33,8 +35,8 @@ export function findGaps(
     if (serves) followsService = true;
     if (serves !== false) continue;
     const next = periods[index + 1];
-    // A start only shows an earlier stop. An excerpt may lack the timeout that shows an earlier silence.
-    const mayBeEarlier = start.bound === "latest" || start.state === "starting" || isExcerpt;
+    // A start only shows an earlier stop.
+    const mayBeEarlier = start.bound === "latest" || start.state === "starting" || mayLackCause;
     const isStartKnown = periods[index - 1]?.serves === true && !mayBeEarlier;
     const isEndKnown = next?.serves === true;
     gaps.push({

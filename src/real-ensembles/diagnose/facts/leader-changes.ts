@@ -6,7 +6,7 @@ import type { StateChange } from "../../logs/server-states/state-recorder.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import type { LeaderChange } from "../model/diagnosis.ts";
 import type { Incident } from "../model/incident.ts";
-import type { Facts } from "./facts.ts";
+import { type Facts, mayLackTimeout } from "./facts.ts";
 
 export function isLoss(reason: StateReason): boolean {
   return reason !== "start" && reason !== "restart" && reason !== "heard";
@@ -22,8 +22,9 @@ export function findLeaderChanges(
   elections: readonly ElectionSummary[],
   sidsWithLog: ReadonlySet<number>,
   incidents: readonly Incident[],
-  { states, isExcerpt }: Facts,
+  facts: Facts,
 ): LeaderChange[] {
+  const { states } = facts;
   const changes: LeaderChange[] = [];
   let before: number | null = null;
   /** The elections since a leader last had a quorum. */
@@ -50,7 +51,13 @@ export function findLeaderChanges(
       const { start } = attempts[0] ?? election;
       const at = states.formatTime(start.ms, start);
       const recovery = measureRecovery(attempts, sidsWithLog, outages);
-      changes.push({ election: number, at, leader, before, ...markLowerBound(recovery, isExcerpt || mayHaveFailed) });
+      changes.push({
+        election: number,
+        at,
+        leader,
+        before,
+        ...markLowerBound(recovery, mayLackTimeout(facts) || mayHaveFailed),
+      });
     }
     before = leader;
     attempts = [];
@@ -84,7 +91,6 @@ function hasGainedFollower({ start, end }: ElectionSummary, states: ServerStates
 
 type Recovery = Pick<LeaderChange, "recoveryMs" | "isLowerBound">;
 
-/** An excerpt, for one, may lack the timeout that shows an earlier silence. */
 function markLowerBound(recovery: Recovery, mayBeLonger: boolean): Recovery {
   return mayBeLonger && recovery.recoveryMs !== null ? { ...recovery, isLowerBound: true } : recovery;
 }
