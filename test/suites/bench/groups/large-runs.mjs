@@ -17,14 +17,15 @@ export async function bench() {
   compareWithNode("simulate --servers 1001, tables", ["simulate", "--servers", "1001"], 3);
   compareCommands("explain --servers 1001", ["explain", "--servers", "1001"], ["simulate", "--servers", "1001"], 3);
   await compareDocumentWithTable("1001 servers", ["simulate", "--servers", "1001"]);
-  const writes = Array.from({ length: 200 }, () => ["--write", "1"]).flat();
+  // These steps cost little to simulate, so the rows make the difference.
+  const heals = Array(200).fill("--heal");
   await compareDocumentWithTable("1001 servers, 200 steps", [
     "simulate",
     "--servers",
     "1001",
     "--leader",
     "1",
-    ...writes,
+    ...heals,
   ]);
 }
 
