@@ -122,7 +122,8 @@ sampleEach(["simulate", "explain", "compare --runs 1", "quiz --format markdown",
 );
 
 test("data directories take --start after --fail as they take --restart", async () => {
-  const answer = (word: string) => runIn("fixtures/disks/a", ["simulate", ".", "--fail", "1", `--${word}`, "1"]);
+  const answer = (word: string) =>
+    runIn("fixtures/disks/one-wiped", ["simulate", ".", "--fail", "1", `--${word}`, "1"]);
   const { out } = await answer("start");
   expect(out).toMatch(/S1 fails.*S1 is back/s);
   expect(out).toBe((await answer("restart")).out);

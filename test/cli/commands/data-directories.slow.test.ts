@@ -68,7 +68,7 @@ async function votesOf(folder: string, input: string): Promise<string> {
   return servers.map(({ sid, zxid, epoch }) => `S${sid} ${zxid} epoch ${epoch}`).join(", ");
 }
 
-const votesOfA = "S1 0x10000000f epoch 1, S2 0x0 epoch 0, S3 0x100000007 epoch 1";
+const votesOfOneWiped = "S1 0x10000000f epoch 1, S2 0x0 epoch 0, S3 0x100000007 epoch 1";
 const zooCfg = (...sids: number[]) => sids.map((sid) => `server.${sid}=zk${sid}:2888:3888\n`).join("");
 
 describe.each(truth.filter(({ start }) => start !== "alone"))("real ensemble $input, started as $start", (row) => {
@@ -99,21 +99,21 @@ describe.each(truth.filter(({ start }) => start !== "alone"))("real ensemble $in
 describe("explain", () => {
   test.each([
     [
-      "a",
+      "one-wiped",
       "Stop S2, if running. Start only S1 and S3. Wait for a leader. Then start S2. S1 must be in the first quorum: only S1 has the writes 1:8 to 1:15.",
     ],
-    ["h", "Stop S3, if running. Start only S1 and S2. Wait for a leader. Then start S3."],
+    ["two-empty-epoch-1", "Stop S3, if running. Start only S1 and S2. Wait for a leader. Then start S3."],
     [
-      "e",
+      "five-diverged",
       "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:8 to 1:10. If you can give up those writes, copy the version-2 folders, and keep to this order. Stop S3 and S4, if running. Start only S1, S2 and S5. Wait",
     ],
-    ["c", "Do not start the servers yet. No leader has everything: even S3 lacks the writes 1:8"],
+    ["ahead-in-old-epoch", "Do not start the servers yet. No leader has everything: even S3 lacks the writes 1:8"],
     [
-      "i",
+      "snapshot-hole",
       "Stop S3, if running. Start only S1 and S2. Wait for a leader. S3 must not be in the first quorum: it would win with worse data than others have. S3 has a hole",
     ],
     [
-      "i/zk1 i/zk2 b/zk3",
+      "snapshot-hole/zk1 snapshot-hole/zk2 leader-ahead/zk3",
       "Do not start the servers yet. No start order keeps all writes: S3 logged other writes than S2 under the same zxids.",
     ],
     ["observers", "The servers can start in any order: every first quorum"],
@@ -122,32 +122,43 @@ describe("explain", () => {
       "cut-snapshot",
       "Do not start the servers yet. No leader has everything: even S2 lacks the writes 1:9 to 1:12. If you can give up those writes, copy the version-2 folders, and keep to this order. Stop S3, if running. Start only S1 and S2. Wait for a leader. The disks",
     ],
-    ["a/zk1 a/zk3", "To find a safe start order, pass the data directories of the other servers too."],
+    ["one-wiped/zk1 one-wiped/zk3", "To find a safe start order, pass the data directories of the other servers too."],
     [
-      "a --down 1",
+      "one-wiped --down 1",
       "This advice leaves out S1, which is down but has writes that the leader lacks. Without S1, no leader has everything",
     ],
-    ["a --down 2", "The servers can start in any order, if they are all the voters:"],
-    ["i --down 1", "Do not start the servers yet"],
-    ["a/zk1 --servers 3", "Too few servers can start to form a quorum."],
-    ["one/after-snap-no-write empty", "The disks do not show a safe start order, because no transaction log"],
-    ["one/log-all-zeros empty", "It is unknown which server has the newest data, because the data of S2"],
+    ["one-wiped --down 2", "The servers can start in any order, if they are all the voters:"],
+    ["snapshot-hole --down 1", "Do not start the servers yet"],
+    ["one-wiped/zk1 --servers 3", "Too few servers can start to form a quorum."],
+    [
+      "single-servers/after-snap-no-write empty",
+      "The disks do not show a safe start order, because no transaction log",
+    ],
+    ["single-servers/log-all-zeros empty", "It is unknown which server has the newest data, because the data of S2"],
   ])("%s begins with: %s", async (input, advice) => {
     expect((await textOf(disks, `explain ${input}`)).slice(0, advice.length)).toBe(advice);
   });
 
   test("only complete disks show that no quorum has a write", async () => {
-    expect(await textOf(disks, "explain b")).toMatch(/No quorum has the writes .* may have been acknowledged all the/);
-    const log = readFileSync(join(disks, "b/zk1/version-2/log.100000001"));
-    const cut = folderWith({ b: "b" }, { "b/zk1/version-2/log.100000001": log.subarray(0, 300) });
-    for (const text of [await textOf(disks, "explain b --servers 4"), await textOf(cut, "explain b")]) {
+    expect(await textOf(disks, "explain leader-ahead")).toMatch(
+      /No quorum has the writes .* may have been acknowledged all the/,
+    );
+    const log = readFileSync(join(disks, "leader-ahead/zk1/version-2/log.100000001"));
+    const cut = folderWith(
+      { "leader-ahead": "leader-ahead" },
+      { "leader-ahead/zk1/version-2/log.100000001": log.subarray(0, 300) },
+    );
+    for (const text of [
+      await textOf(disks, "explain leader-ahead --servers 4"),
+      await textOf(cut, "explain leader-ahead"),
+    ]) {
       expect(text).toContain("may have been acknowledged");
       expect(text).not.toContain("No quorum has");
     }
   });
 
-  test.each(["b", "ran-alone"])("no command says of %s that no client was told", async (input) => {
-    const order = input === "b" ? "1+3,2" : "2+3,1";
+  test.each(["leader-ahead", "ran-alone"])("no command says of %s that no client was told", async (input) => {
+    const order = input === "leader-ahead" ? "1+3,2" : "2+3,1";
     for (const command of ["simulate", "explain", "explain --brief", "explain --full"]) {
       const text = await textOf(disks, `${command} ${input} --start ${order}`);
       expect(text).toMatch(/may (?:still )?have been/);
@@ -166,7 +177,7 @@ describe("explain", () => {
   });
 
   test.each([
-    "a",
+    "one-wiped",
     "two-wiped",
     "--zxid 1:15,0,1:7",
   ])("a change of the members of %s does not deny a loss of earlier writes", async (input) => {
@@ -175,7 +186,7 @@ describe("explain", () => {
   });
 
   test("a run on disks whose logs show every write gets no warning", async () => {
-    expect((await runAt(disks, "-q simulate a")).err).toBe("");
+    expect((await runAt(disks, "-q simulate one-wiped")).err).toBe("");
   });
 
   test("advice that rests on equal snapshots says so in every format", async () => {
@@ -191,7 +202,7 @@ describe("explain", () => {
 
   test("a write in a server's snapshot is not promised to be deleted", async () => {
     expect(await textOf(disks, "explain ran-alone")).toContain("are in a snapshot of S1, and can stay there");
-    expect(await textOf(disks, "explain a")).not.toContain("can stay");
+    expect(await textOf(disks, "explain one-wiped")).not.toContain("can stay");
   });
 
   test("a server with a hole is no witness against a sound leader", async () => {
@@ -201,7 +212,7 @@ describe("explain", () => {
   });
 
   test("the suggested command shows the loss", async () => {
-    const [command = ""] = /simulate .*/.exec((await runAt(disks, "explain a")).out) ?? [];
+    const [command = ""] = /simulate .*/.exec((await runAt(disks, "explain one-wiped")).out) ?? [];
     expect(await textOf(disks, command)).toMatch(
       /Clients may have been told.*S1 deletes the writes with zxids 1:8 to 1:15/,
     );
@@ -230,20 +241,20 @@ describe("explain", () => {
     [["zk1", "zk2", "zk3"]],
     [["zk2"]],
   ])("without the logs of %s, no start order is called safe", async (names) => {
-    const folder = folderWith({ b: "b" });
-    for (const name of names) rmSync(join(folder, "b", name, "version-2/log.100000001"));
-    const text = await textOf(folder, "explain b");
+    const folder = folderWith({ "leader-ahead": "leader-ahead" });
+    for (const name of names) rmSync(join(folder, "leader-ahead", name, "version-2/log.100000001"));
+    const text = await textOf(folder, "explain leader-ahead");
     expect(text).toMatch(/^The disks do not show a safe start order, because no transaction log was found for S/);
     expect(text).not.toContain("any order");
-    expect(await quorumsOf(folder, "b")).toContainEqual(
+    expect(await quorumsOf(folder, "leader-ahead")).toContainEqual(
       expect.objectContaining({ servers: [1, 3], mayLackMore: true }),
     );
   });
 
   test("advice from a part of the data says so", async () => {
-    const folder = folderWith({ a: "a" });
-    rmSync(join(folder, "a/zk1/version-2/log.100000001"));
-    expect(await textOf(folder, "explain a")).toContain(
+    const folder = folderWith({ "one-wiped": "one-wiped" });
+    rmSync(join(folder, "one-wiped/zk1/version-2/log.100000001"));
+    expect(await textOf(folder, "explain one-wiped")).toContain(
       "for S1. The following advice covers only the zxids that were read. Stop S2, if running. Start only S1 and S3. Wait for a leader. Then start S2. S3 must be in the first quorum: only S3 has the writes 1:1 to 1:7.",
     );
   });
@@ -258,33 +269,37 @@ describe("explain", () => {
   });
 
   test("a good first quorum does not repair a hole, as real servers show", async () => {
-    expect(await textOf(disks, "explain i")).toContain("Joining a leader may not repair S3.");
-    expect((await runAt(disks, "-q simulate i --start 1+2,3")).err).toContain("Joining a leader may not repair S3.");
+    expect(await textOf(disks, "explain snapshot-hole")).toContain("Joining a leader may not repair S3.");
+    expect((await runAt(disks, "-q simulate snapshot-hole --start 1+2,3")).err).toContain(
+      "Joining a leader may not repair S3.",
+    );
   });
 
   test("a server whose version-2 is a broken link is not simply called empty", async () => {
-    const folder = folderWith({ b: "b" });
-    rmSync(join(folder, "b/zk2/version-2"), { recursive: true });
-    symlinkSync(join(folder, "not-copied"), join(folder, "b/zk2/version-2"));
-    expect(await textOf(folder, "explain b")).toContain("Check that S2 really has no data");
+    const folder = folderWith({ "leader-ahead": "leader-ahead" });
+    rmSync(join(folder, "leader-ahead/zk2/version-2"), { recursive: true });
+    symlinkSync(join(folder, "not-copied"), join(folder, "leader-ahead/zk2/version-2"));
+    expect(await textOf(folder, "explain leader-ahead")).toContain("Check that S2 really has no data");
   });
 
   test("--brief gives the start order in one line, and not the leader of a simulated run", async () => {
-    const { out } = await runAt(disks, "explain a --brief");
+    const { out } = await runAt(disks, "explain one-wiped --brief");
     expect(out).toMatch(
       /^Stop S2, if running\. Start only S1 and S3\. .* starting all servers at once, can lose .* acknowledged\.\n$/,
     );
     expect(out).not.toContain("leads");
     expect(await textOf(disks, "explain observers --brief")).not.toContain("acknowledged");
-    expect(await textOf(disks, "explain a --start 2+3,1 --brief")).toMatch(/^8 writes are lost that may .* S3 leads/);
+    expect(await textOf(disks, "explain one-wiped --start 2+3,1 --brief")).toMatch(
+      /^8 writes are lost that may .* S3 leads/,
+    );
   });
 
   test("a run in which the start order matters says that it assumes equal loading times", async () => {
     const note = "assumes that all servers load their data equally fast";
-    for (const line of ["simulate a", "explain a --full", "explain a --json"]) {
+    for (const line of ["simulate one-wiped", "explain one-wiped --full", "explain one-wiped --json"]) {
       expect((await runAt(disks, line)).err).toContain(note);
     }
-    for (const line of ["simulate observers", "simulate a --start 1+2,3", "explain a --brief"]) {
+    for (const line of ["simulate observers", "simulate one-wiped --start 1+2,3", "explain one-wiped --brief"]) {
       expect((await runAt(disks, line)).err).not.toContain(note);
     }
   });
@@ -292,7 +307,13 @@ describe("explain", () => {
   test("with weights, the first servers have no quorum without the one that has the data", async () => {
     const weights = "group.1=1:2:3\nweight.1=1\nweight.2=1\nweight.3=";
     const explainWith = (weight: number) =>
-      textOf(folderWith({ h: "h" }, { "zoo.cfg": `${zooCfg(1, 2, 3)}${weights}${weight}` }), "explain .");
+      textOf(
+        folderWith(
+          { "two-empty-epoch-1": "two-empty-epoch-1" },
+          { "zoo.cfg": `${zooCfg(1, 2, 3)}${weights}${weight}` },
+        ),
+        "explain .",
+      );
     expect(await explainWith(2)).toMatch(
       /^Stop S2, if running\. Start only S1 and S3\. Wait for a leader\. Then start S2\./,
     );
@@ -306,16 +327,27 @@ describe("explain", () => {
   });
 
   test("no source is named if some data was not read", async () => {
-    const folder = folderWith({ c: "c" }, { "c/zk1/version-2/currentEpoch": "x" });
-    for (const text of [await textOf(folder, "explain c"), await textOf(disks, "explain c --servers 4")]) {
+    const folder = folderWith(
+      { "ahead-in-old-epoch": "ahead-in-old-epoch" },
+      { "ahead-in-old-epoch/zk1/version-2/currentEpoch": "x" },
+    );
+    for (const text of [
+      await textOf(folder, "explain ahead-in-old-epoch"),
+      await textOf(disks, "explain ahead-in-old-epoch --servers 4"),
+    ]) {
       expect(text).toMatch(/^Do not start the servers yet\. It is unknown which server has the newest data/);
       expect(text).toMatch(/covers only the zxids that were read\..* 1\. Choose .* saved folders of the source /);
     }
   });
 
   test("the steps print no epoch if an epoch file is unreadable", async () => {
-    const folder = folderWith({ c: "c" }, { "c/zk1/version-2/acceptedEpoch": "x" });
-    expect(await textOf(folder, "explain c")).toMatch(/currentEpoch in the new folder\. \d\. On every server/);
+    const folder = folderWith(
+      { "ahead-in-old-epoch": "ahead-in-old-epoch" },
+      { "ahead-in-old-epoch/zk1/version-2/acceptedEpoch": "x" },
+    );
+    expect(await textOf(folder, "explain ahead-in-old-epoch")).toMatch(
+      /currentEpoch in the new folder\. \d\. On every server/,
+    );
   });
 
   test("the user chooses the source if an empty snapshot hides that two servers were wiped", async () => {
@@ -361,7 +393,7 @@ describe("explain", () => {
     const { out, err } = await runAt(disks, `-q ${command} reused-zxids --start 2+3,1`);
     expect(out).not.toContain("lacked");
     expect(err).toContain("can keep different data after they join");
-    expect(await textOf(disks, `${command} a --start 1+2,3`)).toContain("S2 lacked");
+    expect(await textOf(disks, `${command} one-wiped --start 1+2,3`)).toContain("S2 lacked");
   });
 
   test("a large ensemble gets one row per possible leader", async () => {
@@ -374,8 +406,8 @@ describe("explain", () => {
 
   test("server logs come first, and a note has the command for the disks", async () => {
     const log = "2026-01-01 10:00:00,000 [myid:2] - INFO  [QuorumPeer[myid=2]:QuorumPeer@1] - LOOKING\n";
-    const folder = folderWith({ a: "a" }, { "a/zk2/zookeeper.log": log });
-    const { out, err } = await runAt(folder, "explain a");
+    const folder = folderWith({ "one-wiped": "one-wiped" }, { "one-wiped/zk2/zookeeper.log": log });
+    const { out, err } = await runAt(folder, "explain one-wiped");
     expect(out).not.toContain("first quorum");
     const [, command = ""] = /instead: zk-elect (.*)/.exec(err) ?? [];
     expect(await textOf(folder, command)).toMatch(/^Stop S2, if running\. Start only S1 and S3.* 3 voters/);
@@ -390,51 +422,69 @@ describe("layouts", () => {
   });
 
   test("reads the current folder, also if it is version-2", async () => {
-    for (const folder of ["a/zk3", "a/zk3/version-2"]) {
+    for (const folder of ["one-wiped/zk3", "one-wiped/zk3/version-2"]) {
       expect(await votesOf(join(disks, folder), ".")).toBe("S3 0x100000007 epoch 1");
     }
   });
 
   test.each([
-    ["a parent folder", { "copy/a": "a" }, "copy/"],
-    ["version-2 folders", { a: "a" }, "a/zk1/version-2 a/zk2 a/zk3/version-2/"],
+    ["a parent folder", { "copy/a": "one-wiped" }, "copy/"],
+    [
+      "version-2 folders",
+      { "one-wiped": "one-wiped" },
+      "one-wiped/zk1/version-2 one-wiped/zk2 one-wiped/zk3/version-2/",
+    ],
     [
       "backups inside a dataDir",
-      { a: "a", "a/zk2/version-2.bak": "d/zk1/version-2", "a/zk1/old/version-2": "d/zk1/version-2" },
-      "a",
+      {
+        "one-wiped": "one-wiped",
+        "one-wiped/zk2/version-2.bak": "two-empty-epoch-4/zk1/version-2",
+        "one-wiped/zk1/old/version-2": "two-empty-epoch-4/zk1/version-2",
+      },
+      "one-wiped",
     ],
-    ["copies without myid", { zk1: "a/zk1/version-2", zk2: "a/zk2", "zk3/version-2": "a/zk3/version-2" }, "."],
+    [
+      "copies without myid",
+      { zk1: "one-wiped/zk1/version-2", zk2: "one-wiped/zk2", "zk3/version-2": "one-wiped/zk3/version-2" },
+      ".",
+    ],
   ])("reads %s", async (_, copies, input) => {
-    expect(await votesOf(folderWith(copies), input)).toBe(votesOfA);
+    expect(await votesOf(folderWith(copies), input)).toBe(votesOfOneWiped);
   });
 
-  test.each(["a/zk#/datalog", "a/log-#", "txn/zk#"])("finds each server's dataLogDir at %s", async (pattern) => {
-    const folder = folderWith({ a: "a" });
+  test.each([
+    "one-wiped/zk#/datalog",
+    "one-wiped/log-#",
+    "txn/zk#",
+  ])("finds each server's dataLogDir at %s", async (pattern) => {
+    const folder = folderWith({ "one-wiped": "one-wiped" });
     for (const sid of ["1", "3"]) {
       const target = join(folder, pattern.replace("#", sid), "version-2");
       mkdirSync(target, { recursive: true });
-      renameSync(join(folder, `a/zk${sid}/version-2/log.100000001`), join(target, "log.100000001"));
+      renameSync(join(folder, `one-wiped/zk${sid}/version-2/log.100000001`), join(target, "log.100000001"));
     }
-    expect(await votesOf(folder, ".")).toBe(votesOfA);
+    expect(await votesOf(folder, ".")).toBe(votesOfOneWiped);
   });
 
   test("follows a version-2 that is a link", async () => {
-    const folder = folderWith({ a: "a" });
-    renameSync(join(folder, "a/zk1/version-2"), join(folder, "elsewhere"));
-    symlinkSync(join(folder, "elsewhere"), join(folder, "a/zk1/version-2"));
-    expect(await votesOf(folder, "a")).toBe(votesOfA);
-    expect(await textOf(folder, "diagnose a")).toContain("the newest is on S1, up to zxid 0x10000000f.");
+    const folder = folderWith({ "one-wiped": "one-wiped" });
+    renameSync(join(folder, "one-wiped/zk1/version-2"), join(folder, "elsewhere"));
+    symlinkSync(join(folder, "elsewhere"), join(folder, "one-wiped/zk1/version-2"));
+    expect(await votesOf(folder, "one-wiped")).toBe(votesOfOneWiped);
+    expect(await textOf(folder, "diagnose one-wiped")).toContain("the newest is on S1, up to zxid 0x10000000f.");
   });
 
   test("warns if a dataLogDir may have been left out", async () => {
-    expect((await runAt(disks, "-q simulate one/datalogdir/data empty")).err).toContain("but no transaction log");
+    expect((await runAt(disks, "-q simulate single-servers/datalogdir/data empty")).err).toContain(
+      "but no transaction log",
+    );
   });
 
   test("reads an archive, and refuses one that is cut off", async () => {
-    const folder = folderWith({ a: "a", gz: "one/kill9-gz" });
-    execFileSync("tar", ["czf", "all.tgz", "a", "gz"], { cwd: folder });
-    execFileSync("tar", ["cf", "a.tar", "a/zk1", "a/zk2", "a/zk3"], { cwd: folder });
-    expect(await votesOf(folder, "a.tar")).toBe(votesOfA);
+    const folder = folderWith({ "one-wiped": "one-wiped", gz: "single-servers/kill9-gz" });
+    execFileSync("tar", ["czf", "all.tgz", "one-wiped", "gz"], { cwd: folder });
+    execFileSync("tar", ["cf", "a.tar", "one-wiped/zk1", "one-wiped/zk2", "one-wiped/zk3"], { cwd: folder });
+    expect(await votesOf(folder, "a.tar")).toBe(votesOfOneWiped);
     expect(await votesOf(folder, "all.tgz/gz")).toContain("0x10000019e");
     writeFileSync(join(folder, "cut.tar"), readFileSync(join(folder, "a.tar")).subarray(0, 20_000));
     expect(await runAt(folder, "explain cut.tar")).toMatchObject({ code: 2, out: "" });
@@ -442,10 +492,10 @@ describe("layouts", () => {
   });
 
   test("refuses a file whose zeros an archive leaves out, because its checksums would seem wrong", async () => {
-    const log = readFileSync(join(disks, "a/zk1/version-2/log.100000001"));
+    const log = readFileSync(join(disks, "one-wiped/zk1/version-2/log.100000001"));
     const archive = tarOf([
       { name: "zk1/myid", text: "1" },
-      { name: "zk1/version-2/snapshot.0", text: readFileSync(join(disks, "a/zk1/version-2/snapshot.0")) },
+      { name: "zk1/version-2/snapshot.0", text: readFileSync(join(disks, "one-wiped/zk1/version-2/snapshot.0")) },
       { name: "zk1/version-2/log.100000001", text: log, type: "S" },
     ]);
     expect((await runAt(folderWith({}, { "a.tar": archive }), "explain a.tar")).err).toContain(
@@ -454,18 +504,22 @@ describe("layouts", () => {
   });
 
   slowTest("reads a compressed archive of logs with their real padding", { timeout: 120_000 }, async () => {
-    const folder = folderWith({ i: "i" });
-    execFileSync("sh", ["-c", "truncate -s 64M i/*/version-2/log.* && tar czf i.tgz i"], { cwd: folder });
+    const folder = folderWith({ "snapshot-hole": "snapshot-hole" });
+    execFileSync("sh", ["-c", "truncate -s 64M snapshot-hole/*/version-2/log.* && tar czf i.tgz snapshot-hole"], {
+      cwd: folder,
+    });
     expect(await textOf(folder, "explain i.tgz")).toMatch(
       /^Stop S3, if running\. Start only S1 and S2\. Wait for a leader\. .*S3 must not be in/,
     );
   });
 
-  test("a zoo.cfg gives the members, and a member without a directory is down", async () => {
-    const folder = folderWith({ a: "a" }, { "a/zk1/conf/zoo.cfg": zooCfg(1, 2, 3, 4, 5) });
-    const trace = await traceOf(folder, "a");
+  test("one-wiped zoo.cfg gives the members, and a member without a directory is down", async () => {
+    const folder = folderWith({ "one-wiped": "one-wiped" }, { "one-wiped/zk1/conf/zoo.cfg": zooCfg(1, 2, 3, 4, 5) });
+    const trace = await traceOf(folder, "one-wiped");
     expect(trace.at(-1).servers.slice(3)).toMatchObject([{ state: "DOWN" }, { state: "DOWN" }]);
-    expect(await textOf(folder, "explain a")).toContain("The members are those of a/zk1/conf/zoo.cfg, so 3 votes");
+    expect(await textOf(folder, "explain one-wiped")).toContain(
+      "The members are those of one-wiped/zk1/conf/zoo.cfg, so 3 votes",
+    );
   });
 
   test("a server's own zoo.cfg shows that no dataLogDir was left out", async () => {
@@ -497,19 +551,24 @@ describe("layouts", () => {
     );
   });
 
-  test("a zoo.cfg can let a server start without a snapshot", async () => {
-    const folder = folderWith({ a: "a" }, { "zoo.cfg": `snapshot.trust.empty=true\n${zooCfg(1, 2, 3)}` });
-    rmSync(join(folder, "a/zk1/version-2/snapshot.0"));
-    expect((await runAt(folder, "simulate a")).err).toContain("S1 cannot start");
-    expect(await votesOf(folder, "a zoo.cfg")).toBe(votesOfA);
+  test("one-wiped zoo.cfg can let a server start without a snapshot", async () => {
+    const folder = folderWith(
+      { "one-wiped": "one-wiped" },
+      { "zoo.cfg": `snapshot.trust.empty=true\n${zooCfg(1, 2, 3)}` },
+    );
+    rmSync(join(folder, "one-wiped/zk1/version-2/snapshot.0"));
+    expect((await runAt(folder, "simulate one-wiped")).err).toContain("S1 cannot start");
+    expect(await votesOf(folder, "one-wiped zoo.cfg")).toBe(votesOfOneWiped);
   });
 });
 
 test("the header of the trace is a scenario that gives the same run", async () => {
-  const { out } = await runAt(disks, "simulate e --start 1+3+4,2+5 --json");
+  const { out } = await runAt(disks, "simulate five-diverged --start 1+3+4,2+5 --json");
   const stdin = JSON.stringify(JSON.parse(out.slice(0, out.indexOf("\n"))).cluster);
   expect((await run(["simulate", "-", "--json"], { stdin })).out).toBe(out);
-  expect((await run(["table"], { stdin: out })).out).toBe((await runAt(disks, "simulate e --start 1+3+4,2+5")).out);
+  expect((await run(["table"], { stdin: out })).out).toBe(
+    (await runAt(disks, "simulate five-diverged --start 1+3+4,2+5")).out,
+  );
 });
 
 test("a log with records after a zeroed sector may have the newest writes", async () => {
@@ -542,14 +601,17 @@ describe("an empty dataLogDir", () => {
 });
 
 test.each([
-  ["a b", "b/zk1: this is the data of S1, and so is a/zk1"],
-  ["a/zk1 a/zk4", "a/zk4: no such file"],
-  ["a truth.tsv", "truth.tsv: this path has no ZooKeeper data"],
-  ["a empty --servers 3", "empty/zk8: this is the data of S8, but the members are"],
-  ["a --servers 5 --start 1+2+4", "S4 cannot be started, because its data is unknown"],
-  ["one/log-all-zeros", "S2 cannot start with this data; to see why: zk-elect diagnose one/log-all-zeros"],
-  ["one/log-all-zeros empty --start 2+8", "S2 cannot start with this data"],
-  ["one/datalogdir/datalog a", "datalog/version-2: this folder has only transaction logs"],
+  ["one-wiped leader-ahead", "leader-ahead/zk1: this is the data of S1, and so is one-wiped/zk1"],
+  ["one-wiped/zk1 one-wiped/zk4", "one-wiped/zk4: no such file"],
+  ["one-wiped truth.tsv", "truth.tsv: this path has no ZooKeeper data"],
+  ["one-wiped empty --servers 3", "empty/zk8: this is the data of S8, but the members are"],
+  ["one-wiped --servers 5 --start 1+2+4", "S4 cannot be started, because its data is unknown"],
+  [
+    "single-servers/log-all-zeros",
+    "S2 cannot start with this data; to see why: zk-elect diagnose single-servers/log-all-zeros",
+  ],
+  ["single-servers/log-all-zeros empty --start 2+8", "S2 cannot start with this data"],
+  ["single-servers/datalogdir/datalog one-wiped", "datalog/version-2: this folder has only transaction logs"],
 ])("simulate %s is refused: %s", async (input, message) => {
   expect(await runAt(disks, `simulate ${input}`)).toMatchObject({ code: 2, err: expect.stringContaining(message) });
 });

@@ -8,7 +8,8 @@ import { disks } from "../../real-ensembles/data-directories/data-files/helpers.
 describe("with data directories", () => {
   const root = mkdtempSync(join(tmpdir(), "zk-elect-names-"));
   afterAll(() => rmSync(root, { recursive: true }));
-  for (const sid of [1, 2, 3]) cpSync(join(disks, `a/zk${sid}`), join(root, `pods/zk-${sid - 1}`), { recursive: true });
+  for (const sid of [1, 2, 3])
+    cpSync(join(disks, `one-wiped/zk${sid}`), join(root, `pods/zk-${sid - 1}`), { recursive: true });
   const servers = [1, 2, 3].map((sid) => `server.${sid}=host${sid + 6}:2888:3888\n`).join("");
   writeFileSync(join(root, "zoo.cfg"), `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\n${servers}`);
 

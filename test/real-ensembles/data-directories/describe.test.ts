@@ -26,12 +26,18 @@ test("each server in the trace has its own role and data", async () => {
 });
 
 test.each([
-  ["a/zk1 a/zk3 b/zk3", "b/zk3: this is the data of S3, and so is a/zk3"],
-  ["a/zk1 empty/zk8 --servers 3", "empty/zk8: this is the data of S8, but the members are"],
-  ["a --servers 4 --start 1+2+4", "S4 cannot be started, because its data is unknown"],
-  ["a --servers 4 --leader 1 --restart 4", "S4 cannot be started, because its data is unknown"],
-  ["one/log-all-zeros", "S2 cannot start with this data; to see why: zk-elect diagnose one/log-all-zeros"],
-  ["a/zk1 one/log-all-zeros --start 1+2", "one/log-all-zeros: S2 cannot start with this data"],
+  ["one-wiped/zk1 one-wiped/zk3 leader-ahead/zk3", "leader-ahead/zk3: this is the data of S3, and so is one-wiped/zk3"],
+  ["one-wiped/zk1 empty/zk8 --servers 3", "empty/zk8: this is the data of S8, but the members are"],
+  ["one-wiped --servers 4 --start 1+2+4", "S4 cannot be started, because its data is unknown"],
+  ["one-wiped --servers 4 --leader 1 --restart 4", "S4 cannot be started, because its data is unknown"],
+  [
+    "single-servers/log-all-zeros",
+    "S2 cannot start with this data; to see why: zk-elect diagnose single-servers/log-all-zeros",
+  ],
+  [
+    "one-wiped/zk1 single-servers/log-all-zeros --start 1+2",
+    "single-servers/log-all-zeros: S2 cannot start with this data",
+  ],
 ])("simulate %s is refused: %s", async (line, error) => {
   const { code, err } = await simulate(line);
   expect([code, ...err.trim().split("\n")]).toEqual([2, expect.stringContaining(error)]);
@@ -48,15 +54,17 @@ test("a disk that the zoo.cfg does not list is refused, unless --servers lists i
 });
 
 test("a server that cannot start may be wiped first", async () => {
-  const { out } = await simulate("one/log-all-zeros a/zk1 a/zk3 --start 1+3 --wipe 2 --start 2 --write 1 --json");
+  const { out } = await simulate(
+    "single-servers/log-all-zeros one-wiped/zk1 one-wiped/zk3 --start 1+3 --wipe 2 --start 2 --write 1 --json",
+  );
   expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").servers[1]).toMatchObject({ sid: 2, state: "FOLLOWING" });
 });
 
 test.each([
-  ["a", "3 directories, so 3 voters are assumed", true],
-  ["a --servers 3", "The members are those of --servers,", true],
-  ["a --start 1+2", "3 directories", false],
-  ["a --leader 1", "3 directories", false],
+  ["one-wiped", "3 directories, so 3 voters are assumed", true],
+  ["one-wiped --servers 3", "The members are those of --servers,", true],
+  ["one-wiped --start 1+2", "3 directories", false],
+  ["one-wiped --leader 1", "3 directories", false],
 ])("simulate %s says where its members and its start order come from", async (line, members, startsAllAtOnce) => {
   const { err } = await simulate(`${line} --json`);
   expect(err).toContain(members);

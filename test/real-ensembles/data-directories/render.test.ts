@@ -181,7 +181,7 @@ describe("the advice", () => {
   });
 
   test("asks for the other disks if two are given without a member list", async () => {
-    const { out } = await runIn("fixtures/disks", ["explain", "a/zk1", "a/zk3", "--brief"]);
+    const { out } = await runIn("fixtures/disks", ["explain", "one-wiped/zk1", "one-wiped/zk3", "--brief"]);
     expect(out).toMatch(/^To find a safe start order, pass the data directories of the other servers too\./);
   });
 });
@@ -189,7 +189,7 @@ describe("the advice", () => {
 describe("a rebuild", () => {
   test("begins an epoch that no server has accepted", async () => {
     // The acceptedEpoch files hold 2, 1 and 2.
-    const { out } = await runIn("fixtures/disks", ["explain", "c"]);
+    const { out } = await runIn("fixtures/disks", ["explain", "ahead-in-old-epoch"]);
     expect(out.replace(/\s+/g, " ")).toContain("The files that were read give 3,");
   });
 

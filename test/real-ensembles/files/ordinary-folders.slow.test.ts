@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true }));
 const copy = (from: string, to: string) => cpSync(join(fixtures, from), join(folder, to), { recursive: true });
 
 describe("a subfolder that cannot be listed", () => {
-  copy("disks/a", "disks");
+  copy("disks/one-wiped", "disks");
   for (const sid of [1, 2, 3, 4, 5]) copy(`logs/leader-crash/zookeeper-${sid}.log`, `logs/zk${sid}/zookeeper.log`);
   const unlistable = ["disks/zk1/lost+found", "logs/lost+found"];
   for (const name of unlistable) mkdirSync(join(folder, name));
@@ -106,9 +106,9 @@ describe("a copy of a server's data", () => {
   });
 
   test.each(["diagnose", "explain"])("adds only a note to %s, even if it is damaged", async (command) => {
-    for (const sid of [1, 3]) copy(`disks/a/zk${sid}`, `${command}/zk${sid}/data`);
+    for (const sid of [1, 3]) copy(`disks/one-wiped/zk${sid}`, `${command}/zk${sid}/data`);
     const { code, out, err } = await runIn(folder, [command, command]);
-    copy("disks/a/zk1", `${command}/zk1/backup`);
+    copy("disks/one-wiped/zk1", `${command}/zk1/backup`);
     for (const name of ["currentEpoch", "log.200000001"])
       writeFileSync(join(folder, command, "zk1/backup/version-2", name), "");
     const note = `zk-elect: ${command}/zk1/backup/version-2: note: this folder was skipped, because it looks like a backup of a server's data. To read it, pass it without the original\n`;
@@ -155,7 +155,7 @@ describe("a link in a folder", () => {
   });
 
   test.each([
-    ["explain", "disks/a", "aliased-disks", ""],
+    ["explain", "disks/one-wiped", "aliased-disks", ""],
     ["diagnose", "incidents/13-wipe-with-loss", "aliased-logs", ""],
     ["diagnose", "incidents/13-wipe-with-loss", "aliased-glob", "/*/*.gz"],
   ])("changes nothing in %s %s if its target is also searched (%s)", async (command, fixture, name, pattern) => {

@@ -21,7 +21,7 @@ const predictStartup = (files: Omit<ServerFiles, "gunzip">) => predictWithGunzip
 
 function predictRecorded(input: string, chunkBytes?: number): Promise<Startup> {
   const read = (folder: string) => toDataFiles(readFolder(folder), chunkBytes);
-  if (input !== "one/datalogdir") return predictStartup({ data: read(input) });
+  if (input !== "single-servers/datalogdir") return predictStartup({ data: read(input) });
   return predictStartup({ data: read(`${input}/data`), dataLog: read(`${input}/datalog`) });
 }
 
@@ -69,23 +69,28 @@ describe("compared with real servers", () => {
 
   test("only the directories that lost files have holes", async () => {
     const holes: Record<string, unknown> = {};
-    for (const input of [...singleServers.map((row) => row.input), "d/zk1", "e/zk2", "i/zk3"]) {
+    for (const input of [
+      ...singleServers.map((row) => row.input),
+      "two-empty-epoch-4/zk1",
+      "five-diverged/zk2",
+      "snapshot-hole/zk3",
+    ]) {
       const startup = await predictRecorded(input);
       if (startup.kind === "votes" && startup.holes.length > 0) holes[input] = startup.holes;
     }
     expect(holes).toEqual({
-      "one/log-gap": [{ after: 0x1_0000_005en, upTo: 0x1_0000_0070n, file: "log.100000071" }],
-      "one/snap-sync-bit-flip": [{ after: 0n, upTo: 0x4_0000_0005n, file: "snapshot.400000005" }],
-      "i/zk3": [{ after: 0n, upTo: 0x4_0000_0005n, file: "snapshot.400000005" }],
+      "single-servers/log-gap": [{ after: 0x1_0000_005en, upTo: 0x1_0000_0070n, file: "log.100000071" }],
+      "single-servers/snap-sync-bit-flip": [{ after: 0n, upTo: 0x4_0000_0005n, file: "snapshot.400000005" }],
+      "snapshot-hole/zk3": [{ after: 0n, upTo: 0x4_0000_0005n, file: "snapshot.400000005" }],
     });
   });
 });
 
 describe("snapshots", () => {
   test.each([
-    ["one/kill9-2", "snapshot.10000006e", "snapshot.10000005d", 0x1_0000_0081n],
-    ["one/kill9-gz", "snapshot.10000018e.gz", "snapshot.10000016c.gz", 0x1_0000_019en],
-    ["one/kill9-snappy", "snapshot.10000018e.snappy", "snapshot.10000015b.snappy", 0x1_0000_019en],
+    ["single-servers/kill9-2", "snapshot.10000006e", "snapshot.10000005d", 0x1_0000_0081n],
+    ["single-servers/kill9-gz", "snapshot.10000018e.gz", "snapshot.10000016c.gz", 0x1_0000_019en],
+    ["single-servers/kill9-snappy", "snapshot.10000018e.snappy", "snapshot.10000015b.snappy", 0x1_0000_019en],
   ])("in %s, the logs make up for a damaged %s", async (input, newest, older, zxid) => {
     expect(await predictRecorded(input)).toMatchObject({ snapshot: { name: newest } });
     const bytes = fileOf(input, newest);
@@ -96,44 +101,50 @@ describe("snapshots", () => {
   });
 
   test("a server refuses if its only snapshot is damaged, but ignores one that is incomplete", async () => {
-    const bytes = fileOf("a/zk1", "snapshot.0");
-    expect(await predictChanged("a/zk1", { "snapshot.0": bytes.with(50, 7) })).toMatchObject({ reason: "snapshot" });
+    const bytes = fileOf("one-wiped/zk1", "snapshot.0");
+    expect(await predictChanged("one-wiped/zk1", { "snapshot.0": bytes.with(50, 7) })).toMatchObject({
+      reason: "snapshot",
+    });
     const cut = { "snapshot.0": bytes.subarray(0, 50) };
-    expect(await predictChanged("a/zk1", cut)).toMatchObject({ reason: "no-snapshot" });
-    expect(await predictChanged("a/zk1", cut, { trustsEmptySnapshot: true })).toMatchObject({ zxid: 0x1_0000_000fn });
+    expect(await predictChanged("one-wiped/zk1", cut)).toMatchObject({ reason: "no-snapshot" });
+    expect(await predictChanged("one-wiped/zk1", cut, { trustsEmptySnapshot: true })).toMatchObject({
+      zxid: 0x1_0000_000fn,
+    });
   });
 
   test("a server gives up after 100 damaged snapshots", async () => {
-    const damaged = fileOf("a/zk1", "snapshot.0").with(50, 7);
+    const damaged = fileOf("one-wiped/zk1", "snapshot.0").with(50, 7);
     const copies = (length: number) =>
       Object.fromEntries(Array.from({ length }, (_, at) => [`snapshot.${at + 1}`, damaged]));
-    expect(await predictChanged("a/zk1", copies(99))).toMatchObject({ kind: "votes" });
-    expect(await predictChanged("a/zk1", copies(100))).toMatchObject({ reason: "snapshot" });
+    expect(await predictChanged("one-wiped/zk1", copies(99))).toMatchObject({ kind: "votes" });
+    expect(await predictChanged("one-wiped/zk1", copies(100))).toMatchObject({ reason: "snapshot" });
   });
 
   test("a copy with a suffix counts as a snapshot", async () => {
-    const startup = await predictChanged("a/zk1", { "snapshot.100000020.bak": fileOf("a/zk1", "snapshot.0") });
+    const startup = await predictChanged("one-wiped/zk1", {
+      "snapshot.100000020.bak": fileOf("one-wiped/zk1", "snapshot.0"),
+    });
     expect(startup).toMatchObject({ zxid: 0x1_0000_0020n, remarks: [{ kind: "suffix" }] });
   });
 
   test("a snapshot that was still arriving leaves no hole", async () => {
-    expect(await predictChanged("a/zk1", { "snapshot.100000020.tmp": "ZKSN" })).toMatchObject({ holes: [] });
-    expect(await predictChanged("a/zk1", { "snapshot.200000005": "ZKSN" })).toMatchObject({ holes: [] });
+    expect(await predictChanged("one-wiped/zk1", { "snapshot.100000020.tmp": "ZKSN" })).toMatchObject({ holes: [] });
+    expect(await predictChanged("one-wiped/zk1", { "snapshot.200000005": "ZKSN" })).toMatchObject({ holes: [] });
   });
 
   test("a lost snapshot from the start of an epoch leaves a hole that the logs do not show", async () => {
-    const startup = await predictChanged("d/zk1", { "snapshot.400000000": "ZKSN" });
+    const startup = await predictChanged("two-empty-epoch-4/zk1", { "snapshot.400000000": "ZKSN" });
     expect(startup).toMatchObject({ holes: [{ after: 0x1_0000_000fn, upTo: 0x4_0000_0000n }] });
   });
 });
 
 describe("transaction logs", () => {
-  const log = fileOf("a/zk1", "log.100000001");
+  const log = fileOf("one-wiped/zk1", "log.100000001");
   const withNextLog = (...records: Uint8Array[]) =>
-    predictChanged("a/zk1", { "log.100000010": concat(logHeader, ...records) });
+    predictChanged("one-wiped/zk1", { "log.100000010": concat(logHeader, ...records) });
 
   test("a copy of a log repeats transactions, and leaves no hole", async () => {
-    const startup = await predictChanged("a/zk1", { "log.100000001.bak": log });
+    const startup = await predictChanged("one-wiped/zk1", { "log.100000001.bak": log });
     expect(startup).toMatchObject({ logged: [{ first: 0x1_0000_0001n, last: 0x1_0000_000fn }], holes: [] });
   });
 
@@ -186,8 +197,8 @@ describe("transaction logs", () => {
   });
 
   test("with a dataLogDir, a server refuses files in the wrong folder", async () => {
-    const dataLog = toDataFiles(readFolder("one/datalogdir/datalog"));
-    expect(await predictChanged("a/zk1", {}, { dataLog })).toMatchObject({ reason: "mixed-up" });
+    const dataLog = toDataFiles(readFolder("single-servers/datalogdir/datalog"));
+    expect(await predictChanged("one-wiped/zk1", {}, { dataLog })).toMatchObject({ reason: "mixed-up" });
   });
 });
 
@@ -285,7 +296,7 @@ test.each([
   [{ currentEpoch: "2\r\n" }, "accepted-epoch"],
   [{ currentEpoch: "2", acceptedEpoch: null }, "accepted-epoch"],
 ])("a server refuses the epoch files %j", async (changes, reason) => {
-  expect(await predictChanged("a/zk1", changes)).toMatchObject({ kind: "refuses", reason });
+  expect(await predictChanged("one-wiped/zk1", changes)).toMatchObject({ kind: "refuses", reason });
 });
 
 test("with db.autocreate=false, an empty server abstains", async () => {
@@ -323,7 +334,13 @@ slowTest(
   "damaged files never make the reader throw, invent a zxid, or allocate by a length in them",
   property,
   async () => {
-    const inputs = fc.constantFrom("one/kill9-2", "one/kill9-gz", "one/kill9-snappy", "one/after-snap", "d/zk1");
+    const inputs = fc.constantFrom(
+      "single-servers/kill9-2",
+      "single-servers/kill9-gz",
+      "single-servers/kill9-snappy",
+      "single-servers/after-snap",
+      "two-empty-epoch-4/zk1",
+    );
     const check = async (input: string, damages: Parameters<typeof applyDamage>[1][], chunkBytes: number) => {
       const intact = await predictRecorded(input);
       const folder = readFolder(input);
@@ -339,7 +356,7 @@ slowTest(
 );
 
 slowTest("a Snappy block that claims to be huge is damage, and takes no memory", async () => {
-  const header = fileOf("one/kill9-snappy", "snapshot.0.snappy").subarray(0, 16);
+  const header = fileOf("single-servers/kill9-snappy", "snapshot.0.snappy").subarray(0, 16);
   const claimsOneGiB = Uint8Array.of(0x80, 0x80, 0x80, 0x80, 0x04);
   const before = process.memoryUsage().arrayBuffers;
   for (const block of [withLength(claimsOneGiB), int32(2 ** 30)]) {

@@ -53,7 +53,7 @@ test("a znode that no write has created, such as /zookeeper/config, shows no wri
 });
 
 test("the snapshot of a real server shows a write of its log", async () => {
-  const files = toDataFiles(readFolder("one/written-by-3.9.5-1"));
+  const files = toDataFiles(readFolder("single-servers/written-by-3.9.5-1"));
   const { runs } = await readWritten(files, 0n);
   const file = files.find(({ name }) => name === "snapshot.100000077") ?? expect.fail("no snapshot");
   const found = (await findLastInSnapshot(file, gunzip, runs)) ?? expect.fail("no write");

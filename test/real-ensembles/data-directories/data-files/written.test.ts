@@ -43,7 +43,7 @@ test("a repaired log need not reach a record that a crash has cut short", async 
 });
 
 test("a real log with a wrong checksum is read to its end", async () => {
-  const written = await readWritten(toDataFiles(readFolder("one/middle-record-bad-crc")), 0n);
+  const written = await readWritten(toDataFiles(readFolder("single-servers/middle-record-bad-crc")), 0n);
   expect([written.hasUnreadEnd, findLastWrite(written)]).toEqual([false, 0x1_0000_0081n]);
 });
 

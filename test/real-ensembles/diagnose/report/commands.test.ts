@@ -37,7 +37,7 @@ test.each([
   "data on the old disk, for a test",
   "备份，第二份",
 ])("the command for the folder %s stays on one line", async (name) => {
-  const folder = join(import.meta.dirname, "../../../../fixtures/disks/a");
+  const folder = join(import.meta.dirname, "../../../../fixtures/disks/one-wiped");
   const paths = listFiles(folder);
   const files = Object.fromEntries(paths.map((path) => [path.replace(folder, name), readFileSync(path)]));
   const { findings } = JSON.parse(await diagnose(files, { format: "json" }));

@@ -25,26 +25,26 @@ function filesOf(...directories: string[]): Record<string, string> {
 
 testRule("data-hole", {
   valid: [
-    { name: "old files were purged", files: filesOf("one/purged") },
+    { name: "old files were purged", files: filesOf("single-servers/purged") },
     {
       name: "the logs cover a half-written snapshot",
-      files: { ...filesOf("d/zk1"), "d/zk1/version-2/snapshot.400000005": "ZKSN" },
+      files: { ...filesOf("two-empty-epoch-4/zk1"), "two-empty-epoch-4/zk1/version-2/snapshot.400000005": "ZKSN" },
     },
   ],
   invalid: [
     {
       name: "the older writes are only in a snapshot that was not written completely",
-      files: filesOf("i/zk3"),
+      files: filesOf("snapshot-hole/zk3"),
       finding: { severity: "error", sids: [3], after: "0x0", upTo: "0x400000005" },
     },
     {
       name: "a log in the middle is missing",
-      files: filesOf("one/log-gap"),
+      files: filesOf("single-servers/log-gap"),
       finding: { severity: "error", after: "0x10000005e", upTo: "0x100000070", stopsNewerReleases: true },
     },
     {
       name: "a snapshot from the start of an epoch is damaged",
-      files: { ...filesOf("d/zk1"), "d/zk1/version-2/snapshot.400000000": "ZKSN" },
+      files: { ...filesOf("two-empty-epoch-4/zk1"), "two-empty-epoch-4/zk1/version-2/snapshot.400000000": "ZKSN" },
       finding: { severity: "warning", basis: "inferred" },
     },
   ],
@@ -66,30 +66,33 @@ function serverWith(sid: number, snapshot: bigint, writesOfEpoch1: number): Reco
 
 testRule("newest-data", {
   valid: [
-    { name: "there is one directory", files: filesOf("a/zk1") },
-    { name: "two directories have the same id", files: filesOf("a/zk1", "d/zk1") },
-    { name: "every dataLogDir was left out", files: withoutLogs(filesOf("b/zk1", "b/zk2", "b/zk3")) },
+    { name: "there is one directory", files: filesOf("one-wiped/zk1") },
+    { name: "two directories have the same id", files: filesOf("one-wiped/zk1", "two-empty-epoch-4/zk1") },
+    {
+      name: "every dataLogDir was left out",
+      files: withoutLogs(filesOf("leader-ahead/zk1", "leader-ahead/zk2", "leader-ahead/zk3")),
+    },
   ],
   invalid: [
     {
       name: "the servers' transaction logs have the same file names but different contents",
-      files: filesOf("a/zk1", "a/zk2", "a/zk3"),
-      finding: { severity: "note", sids: [1], zxid: "0x10000000f", withoutData: ["a/zk2"] },
+      files: filesOf("one-wiped/zk1", "one-wiped/zk2", "one-wiped/zk3"),
+      finding: { severity: "note", sids: [1], zxid: "0x10000000f", withoutData: ["one-wiped/zk2"] },
     },
     {
       name: "another server has the same zxid, but a hole",
-      files: filesOf("i/zk1", "i/zk2", "i/zk3"),
-      finding: { severity: "note", sids: [1, 2], incomplete: ["i/zk3"] },
+      files: filesOf("snapshot-hole/zk1", "snapshot-hole/zk2", "snapshot-hole/zk3"),
+      finding: { severity: "note", sids: [1, 2], incomplete: ["snapshot-hole/zk3"] },
     },
     {
       name: "a server with a lower zxid has writes that the newest lacks",
-      files: filesOf("e/zk1", "e/zk2", "e/zk5"),
-      finding: { severity: "warning", sids: [2], diverged: ["e/zk5"] },
+      files: filesOf("five-diverged/zk1", "five-diverged/zk2", "five-diverged/zk5"),
+      finding: { severity: "warning", sids: [2], diverged: ["five-diverged/zk5"] },
     },
     {
       name: "the newest snapshot is from a later epoch, and may be that of an empty server",
-      files: { ...filesOf("a/zk1"), ...serverWith(2, makeZxid(2), 0) },
-      finding: { severity: "note", sids: [2], diverged: ["a/zk1"] },
+      files: { ...filesOf("one-wiped/zk1"), ...serverWith(2, makeZxid(2), 0) },
+      finding: { severity: "note", sids: [2], diverged: ["one-wiped/zk1"] },
     },
     {
       name: "another server has the same zxid, but lacks the end of an epoch",
@@ -98,31 +101,34 @@ testRule("newest-data", {
     },
     {
       name: "every start order loses the newest writes",
-      files: filesOf("c/zk1", "c/zk2", "c/zk3"),
+      files: filesOf("ahead-in-old-epoch/zk1", "ahead-in-old-epoch/zk2", "ahead-in-old-epoch/zk3"),
       finding: { severity: "warning", sids: [2] },
     },
     {
       name: "the ids are unknown",
-      files: withoutMyids(filesOf("b/zk1", "b/zk2")),
-      finding: { severity: "note", sids: [], directories: ["b/zk2"] },
+      files: withoutMyids(filesOf("leader-ahead/zk1", "leader-ahead/zk2")),
+      finding: { severity: "note", sids: [], directories: ["leader-ahead/zk2"] },
     },
   ],
 });
 
-const withFile = (name: string, text: string) => ({ ...filesOf("a/zk1"), [`a/zk1/version-2/${name}`]: text });
-const logOfA = filesOf("a/zk1")["a/zk1/version-2/log.100000001"] ?? "";
+const withFile = (name: string, text: string) => ({
+  ...filesOf("one-wiped/zk1"),
+  [`one-wiped/zk1/version-2/${name}`]: text,
+});
+const wholeLog = filesOf("one-wiped/zk1")["one-wiped/zk1/version-2/log.100000001"] ?? "";
 
 testRule("data-caveat", {
-  valid: [{ name: "the last record is incomplete", files: filesOf("one/last-record-cut") }],
+  valid: [{ name: "the last record is incomplete", files: filesOf("single-servers/last-record-cut") }],
   invalid: [
     {
       name: "there is no transaction log",
-      files: filesOf("one/after-snap"),
+      files: filesOf("single-servers/after-snap"),
       finding: { severity: "note", caveat: "no-logs" },
     },
     {
       name: "records follow a zeroed sector",
-      files: withFile("log.100000001", `${logOfA.slice(0, 512)}${"\0".repeat(512)}${logOfA.slice(1024)}`),
+      files: withFile("log.100000001", `${wholeLog.slice(0, 512)}${"\0".repeat(512)}${wholeLog.slice(1024)}`),
       finding: { severity: "warning", caveat: "unread-records" },
     },
     {
@@ -137,12 +143,12 @@ testRule("data-caveat", {
     },
     {
       name: "currentEpoch.tmp has the epoch",
-      files: { ...withFile("currentEpoch.tmp", "1"), "a/zk1/version-2/currentEpoch": "0" },
+      files: { ...withFile("currentEpoch.tmp", "1"), "one-wiped/zk1/version-2/currentEpoch": "0" },
       finding: { severity: "note", caveat: "temporary-epoch" },
     },
     {
       name: "only ZooKeeper 3.4 would repair the epoch",
-      files: { ...withFile("updatingEpoch", ""), "a/zk1/version-2/currentEpoch": "0" },
+      files: { ...withFile("updatingEpoch", ""), "one-wiped/zk1/version-2/currentEpoch": "0" },
       finding: { severity: "note", caveat: "updating-epoch" },
     },
   ],
@@ -156,13 +162,13 @@ async function findProblems(...paths: string[]) {
 
 test.each(truth.filter(({ start }) => start === "alone"))("$input, on which a real server $real", async (row) => {
   const kinds = row.real === "refuses" ? ["database"] : [];
-  if (["one/log-gap", "one/snap-sync-bit-flip"].includes(row.input)) kinds.push("data-hole");
+  if (["single-servers/log-gap", "single-servers/snap-sync-bit-flip"].includes(row.input)) kinds.push("data-hole");
   expect(await findProblems(row.input)).toEqual({ code: kinds.length > 0 ? 1 : 4, err: "", kinds });
 });
 
 test.each([
-  "c",
-  "e",
+  "ahead-in-old-epoch",
+  "five-diverged",
   "higher-epoch",
   "reused-zxids",
 ])("every start order of %s loses writes, which is a problem", async (input) => {
@@ -170,11 +176,11 @@ test.each([
 });
 
 test.each([
-  "a",
-  "b",
+  "one-wiped",
+  "leader-ahead",
   "observers",
   "two-wiped",
-  "c/zk1 c/zk2",
+  "ahead-in-old-epoch/zk1 ahead-in-old-epoch/zk2",
 ])("%s does not show that every order loses writes", async (input) => {
   expect(await findProblems(...input.split(" "))).toEqual({ code: 4, err: "", kinds: [] });
 });
@@ -184,7 +190,10 @@ test("the warning about the next start hides no other problem", async () => {
   const kindsOf = async (files: Files) => (await diagnoseFiles(files)).findings.map(({ kind }) => kind);
   const alone = await kindsOf({ "mntr.txt": mntr });
   expect(alone).not.toEqual([]);
-  const withDisks = await kindsOf({ ...filesOf("c/zk1", "c/zk2", "c/zk3"), "mntr.txt": mntr });
+  const withDisks = await kindsOf({
+    ...filesOf("ahead-in-old-epoch/zk1", "ahead-in-old-epoch/zk2", "ahead-in-old-epoch/zk3"),
+    "mntr.txt": mntr,
+  });
   expect(withDisks.toSorted()).toEqual([...alone, "newest-data"].sort());
 });
 
@@ -195,25 +204,30 @@ async function findSuggestion(folder: string, ...paths: string[]): Promise<strin
 
 test("the note on the newest data suggests explain on the same arguments", async () => {
   expect(await findSuggestion(disks, "observers")).toEqual(["explain", "observers"]);
-  expect(await findSuggestion(disks, "a/zk1", "a/zk2", "a/zk3")).toEqual(["explain", "a/zk1", "a/zk2", "a/zk3"]);
+  expect(await findSuggestion(disks, "one-wiped/zk1", "one-wiped/zk2", "one-wiped/zk3")).toEqual([
+    "explain",
+    "one-wiped/zk1",
+    "one-wiped/zk2",
+    "one-wiped/zk3",
+  ]);
 });
 
 test.each([
-  ["a pattern", ["a/zk*/version-2/*"]],
-  ["single files", Object.keys(filesOf("a/zk1", "a/zk3"))],
+  ["a pattern", ["one-wiped/zk*/version-2/*"]],
+  ["single files", Object.keys(filesOf("one-wiped/zk1", "one-wiped/zk3"))],
 ])("the suggested command works if diagnose was given %s", async (_, paths) => {
   const suggestion = await findSuggestion(disks, ...paths);
-  expect(suggestion).toEqual(["explain", "a/zk1/version-2", "a/zk3/version-2"]);
+  expect(suggestion).toEqual(["explain", "one-wiped/zk1/version-2", "one-wiped/zk3/version-2"]);
   expect(await runIn(disks, suggestion)).toMatchObject({ code: 0 });
 });
 
 test("the suggested command reads a piped archive from the pipe again", async () => {
-  const archive = execFileSync("tar", ["cf", "-", "a"], { cwd: disks });
+  const archive = execFileSync("tar", ["cf", "-", "one-wiped"], { cwd: disks });
   expect((await runIn(disks, ["diagnose", "-"], archive)).out).toMatch(/^ +zk-elect explain -$/m);
 });
 
 test("a merged copy of dataDir and dataLogDir is only a note if the server serves", async () => {
-  const files = { ...filesOf("a/zk1"), "a/zk1/zoo.cfg": `${cfg([1, 2, 3])}dataLogDir=/txn\n` };
+  const files = { ...filesOf("one-wiped/zk1"), "one-wiped/zk1/zoo.cfg": `${cfg([1, 2, 3])}dataLogDir=/txn\n` };
   const findDatabase = async (logs: Files) => {
     const { findings } = await diagnoseFiles({ ...files, ...logs });
     return findings.filter(({ kind }) => kind === "database");
@@ -241,16 +255,24 @@ test("a gap into a new epoch does not stop newer releases", async () => {
 });
 
 test("no report quotes a snapshot or a transaction log", async () => {
-  const log = Buffer.from(readFolder("one/middle-record-bad-crc").get("log.100000071") ?? []).toString("latin1");
+  const log = Buffer.from(readFolder("single-servers/middle-record-bad-crc").get("log.100000071") ?? []).toString(
+    "latin1",
+  );
   const [znode = "no znode"] = /\/[a-z][\w/-]{3,}/.exec(log) ?? [];
   expect(log).toContain(znode);
   for (const command of ["diagnose", "explain", "simulate"]) {
-    const { out, err } = await runIn(disks, [command, "one/middle-record-bad-crc", "a/zk1", "i/zk3", "--json"]);
+    const { out, err } = await runIn(disks, [
+      command,
+      "single-servers/middle-record-bad-crc",
+      "one-wiped/zk1",
+      "snapshot-hole/zk3",
+      "--json",
+    ]);
     expect(out + err).not.toContain(znode);
   }
 });
 
-test.each(["one/kill9-gz", "one/kill9-snappy"])("the library reads %s", async (input) => {
+test.each(["single-servers/kill9-gz", "single-servers/kill9-snappy"])("the library reads %s", async (input) => {
   const entries = Object.entries(filesOf(input)).map(([name, text]) => [name, Buffer.from(text, "latin1")]);
   const report = await diagnose({ ...Object.fromEntries(entries), "other/myid": "9" }, { format: "json" });
   expect(JSON.parse(report).findings).toMatchObject([{ kind: "newest-data", zxid: "0x10000019e" }]);
