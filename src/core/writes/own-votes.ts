@@ -1,20 +1,18 @@
 import type { TraceEvent, TraceServer, Vote } from "../trace/format/events.ts";
 import { parseStep } from "../trace/parse-step.ts";
-import type { ZooKeeperView } from "../trace/trace-view.ts";
+import { oncePerTrace, type ZooKeeperView } from "../trace/trace-view.ts";
 import { ServerTimeline } from "../trace/trackers/server-status.ts";
 import { isEpochStart } from "../zxid.ts";
 import { HistoryTracker } from "./history-tracker.ts";
 
-const timelines = new WeakMap<ZooKeeperView, ServerTimeline<Vote>>();
+const ownVotesOf = oncePerTrace(trackOwnVotes);
 
 /**
  * The vote that a server would cast for itself just before the event at index `moment`, even if it is down or an
  * observer. Only for simulations: real logs do not record each write.
  */
 export function ownVoteAt(view: ZooKeeperView, sid: number, moment: number): Vote {
-  const timeline = timelines.get(view) ?? trackOwnVotes(view);
-  timelines.set(view, timeline);
-  return timeline.of(sid, moment) ?? { leader: sid, zxid: 0n, peerEpoch: 0 };
+  return ownVotesOf(view).of(sid, moment) ?? { leader: sid, zxid: 0n, peerEpoch: 0 };
 }
 
 function trackOwnVotes({ trace: { header, events } }: ZooKeeperView): ServerTimeline<Vote> {

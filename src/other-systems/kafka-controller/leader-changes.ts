@@ -1,7 +1,7 @@
 /** Works out which records survive a change of partition leader, by replaying the leaders' appends and commits. */
 
 import { parseStep } from "../../core/trace/parse-step.ts";
-import { lineOf } from "../../core/trace/trace-view.ts";
+import { lineOf, oncePerTrace } from "../../core/trace/trace-view.ts";
 import { CommittedWrites, countSharedWrites, sliceLog, type WriteLog } from "../lost-writes.ts";
 import { type AnyEvent, type KafkaTrace, sumOf } from "./facts.ts";
 
@@ -37,15 +37,7 @@ export function hasUndecidedRecords(events: readonly AnyEvent[]): boolean {
 type EventOf<Type> = Extract<AnyEvent, { type: Type }>;
 
 /** `compare` asks several questions about each of its many runs. */
-const knownReplays = new WeakMap<readonly AnyEvent[], readonly PartitionReplay[]>();
-
-function replayPartitions(events: readonly AnyEvent[]): readonly PartitionReplay[] {
-  const replays = knownReplays.get(events) ?? buildReplays(events);
-  knownReplays.set(events, replays);
-  return replays;
-}
-
-function buildReplays(events: readonly AnyEvent[]): PartitionReplay[] {
+const replayPartitions = oncePerTrace((events: readonly AnyEvent[]): readonly PartitionReplay[] => {
   const replays = new Map<string, PartitionReplay>();
   for (const [index, event] of events.entries()) {
     if (event.type === "partitions") {
@@ -58,7 +50,7 @@ function buildReplays(events: readonly AnyEvent[]): PartitionReplay[] {
     } else if ("partition" in event) replays.get(event.partition)?.add(event, lineOf(index));
   }
   return [...replays.values()];
-}
+});
 
 /** The log of one leader, which grows while it leads. */
 interface LeaderLog {

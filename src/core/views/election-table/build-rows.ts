@@ -15,7 +15,7 @@
 import { findRepetition } from "../../timeline/repetition.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { isHearsay } from "../../timeline/unknown-periods.ts";
-import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
+import { oncePerTrace, type ZooKeeperSegment, type ZooKeeperView } from "../../trace/trace-view.ts";
 import { dropRepeatedElections, findElections } from "./elections.ts";
 import { buildEventRow } from "./event-rows.ts";
 import { type EventGroup, groupEvents } from "./group-events.ts";
@@ -24,19 +24,11 @@ import type { Row, RowTime, StepRows } from "./row.ts";
 import { takeSnapshot } from "./snapshot.ts";
 import { buildStepRow, findStepCause, sharesStepRow } from "./step-row.ts";
 
-const rowsByView = new WeakMap<ZooKeeperView, readonly StepRows[]>();
-
-export function findRowsOfAllSteps(view: ZooKeeperView): readonly StepRows[] {
-  const steps = rowsByView.get(view) ?? buildAllSteps(view);
-  rowsByView.set(view, steps);
-  return steps;
-}
-
-function buildAllSteps(view: ZooKeeperView): StepRows[] {
+export const findRowsOfAllSteps = oncePerTrace((view: ZooKeeperView): readonly StepRows[] => {
   if (view.segments.length === 0) return buildIdleStep(view);
   const steps = view.segments.map((segment) => findRowsOfStep(segment, view));
   return view.trace.header.source === "log" ? adaptRowsToLogs(steps, view) : steps;
-}
+});
 
 function findRowsOfStep(segment: ZooKeeperSegment, view: ZooKeeperView): StepRows {
   const elections = findElections(segment, view);

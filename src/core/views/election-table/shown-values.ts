@@ -1,7 +1,7 @@
 /** The numbers in the rows `epoch` and `zxid`, and in the page's labels: what each server would vote with. */
 
 import { trackLastWrites } from "../../timeline/history.ts";
-import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { oncePerTrace, type ZooKeeperView } from "../../trace/trace-view.ts";
 import { ownVoteAt } from "../../writes/own-votes.ts";
 import { isEpochStart } from "../../zxid.ts";
 import type { DataField, DataRow } from "./row.ts";
@@ -18,18 +18,10 @@ export function shownValueAt(view: ZooKeeperView, field: DataField, sid: number,
   return trackLastWrites(view).of(sid, moment)?.zxid ?? 0n;
 }
 
-const epochStartUsed = new WeakMap<ZooKeeperView, boolean>();
-
 /** Whether a simulation has a zxid such as 2:0 in its scenario or in a vote. */
-export function usesEpochStart(view: ZooKeeperView): boolean {
-  const isUsed = epochStartUsed.get(view) ?? findEpochStart(view);
-  epochStartUsed.set(view, isUsed);
-  return isUsed;
-}
-
-function findEpochStart(view: ZooKeeperView): boolean {
+export const usesEpochStart = oncePerTrace((view: ZooKeeperView): boolean => {
   const { source, cluster } = view.trace.header;
   if (source === "log") return false;
   if (cluster.servers.some(({ zxid }) => isEpochStart(zxid))) return true;
   return view.ofType("vote").some(({ event }) => isEpochStart(event.vote.zxid));
-}
+});

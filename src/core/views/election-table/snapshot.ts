@@ -3,7 +3,7 @@
 import { sidsOf } from "../../lists.ts";
 import { findLastShownLine, leadsQuorum } from "../../timeline/detours.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
-import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { oncePerTrace, type ZooKeeperView } from "../../trace/trace-view.ts";
 import { countSupport, countVotes } from "./cells.ts";
 import type { Row, RowCause } from "./row.ts";
 
@@ -27,15 +27,9 @@ export function hasServingLeader(moment: number, view: ZooKeeperView): boolean {
   return view.leadersAt(moment).some(({ sid }) => leadsQuorum(sid, moment, timelineOf(view)));
 }
 
-const serverLists = new WeakMap<ZooKeeperView, readonly number[]>();
-
 /** Configured servers come first, then those that appear only in the logs. */
-function listServers(view: ZooKeeperView): readonly number[] {
-  const known = serverLists.get(view);
-  if (known) return known;
+const listServers = oncePerTrace((view: ZooKeeperView): readonly number[] => {
   const configured = sidsOf(view.trace.header.cluster.servers);
   const logged = sidsOf(view.ofType("state").map(({ event }) => event));
-  const sids = [...new Set([...configured, ...logged])];
-  serverLists.set(view, sids);
-  return sids;
-}
+  return [...new Set([...configured, ...logged])];
+});
