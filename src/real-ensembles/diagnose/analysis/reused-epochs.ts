@@ -4,7 +4,8 @@
  */
 
 import { counterOf, epochOf } from "../../../core/zxid.ts";
-import type { Replacement, WonElection } from "../evidence/server-log/zxid-tracker.ts";
+import type { WonElection } from "../evidence/server-log/own-elections.ts";
+import type { Replacement } from "../evidence/server-log/zxid-tracker.ts";
 import type { Facts } from "../facts/facts.ts";
 import { ensembleKeyOf } from "../facts/group-logs.ts";
 import { findNextRebuildMs } from "../facts/repairs.ts";
@@ -35,7 +36,7 @@ export function findReusedEpochLosses(facts: Facts): ReusedEpochLoss[] {
 
 /** In order of time. */
 function listTerms({ data }: Facts): Term[] {
-  const terms = [...data].flatMap(([leader, { wonElections }]) => wonElections.map((one) => ({ ...one, leader })));
+  const terms = [...data].flatMap(([leader, { elections }]) => elections.won.map((one) => ({ ...one, leader })));
   return terms.sort((a, b) => a.ms - b.ms);
 }
 
