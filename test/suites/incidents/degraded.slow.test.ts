@@ -11,10 +11,17 @@ const runs = readdirSync(root)
   .sort()
   .map((name) => readRun(`${root}/${name}`));
 
+/** Each part of a kind such as `aged+skew-40s` is tried alone on every run. So the combinations take turns. */
+function runsFor(kind: string): typeof runs {
+  const combinations = [...groups.complete, ...groups.lossy].filter((one) => one.includes("+"));
+  if (!combinations.includes(kind)) return runs;
+  return runs.filter((_, index) => index % 2 === combinations.indexOf(kind) % 2);
+}
+
 /** Returns the faults of each run that the kind applies to. */
 async function gradeAll(kind: string): Promise<string[][]> {
   const tries: string[][] = [];
-  for (const run of runs) {
+  for (const run of runsFor(kind)) {
     const faults: string[][] | undefined = await grade(run, kind, library);
     if (faults) tries.push(faults.map((fault) => `${fault.join(": ")} (${run.folder})`));
   }

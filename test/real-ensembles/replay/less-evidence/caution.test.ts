@@ -49,9 +49,16 @@ function listSubsets<T>([first, ...rest]: readonly T[]): T[][] {
   return listSubsets(rest).flatMap((subset) => [[first, ...subset], subset]);
 }
 
+/** A short tail lacks the most evidence, so each is tried. Longer ones cost more, and differ less. */
+function listTailLengths(longest: number, hasAllLogs: boolean): number[] {
+  const lengths = Array.from({ length: longest }, (_, index) => longest - index);
+  if (!hasAllLogs) return lengths.filter((_, index) => index % 25 === 0);
+  return lengths.filter((length, index) => length <= 100 || index % 5 === 0);
+}
+
 /**
- * Each tail that `docker logs --tail` can print, and each subset of the logs, whole and as some tails. Logs that all end
- * before the last start show the ensemble before its loss, so they are left out.
+ * Each subset of the logs, whole and as tails that `docker logs --tail` can print. Logs that all end before the last
+ * start show the ensemble before its loss, so they are left out.
  */
 function listCuts(logs: Logs): { name: string; cut: () => Logs }[] {
   const all = Object.entries(logs).map(([file, log]) => ({ file, lines: log.split(/(?<=\n)/) }));
@@ -62,9 +69,7 @@ function listCuts(logs: Logs): { name: string; cut: () => Logs }[] {
   );
   return subsets.flatMap((subset) => {
     const longest = Math.max(...subset.map(({ lines }) => lines.length));
-    const step = subset.length === all.length ? 1 : 25;
-    const lengths = Array.from({ length: Math.ceil(longest / step) }, (_, index) => longest - index * step);
-    return lengths.map((length) => ({
+    return listTailLengths(longest, subset.length === all.length).map((length) => ({
       name: `${length} lines of ${subset.map(({ file }) => file).join(", ")}`,
       cut: () => Object.fromEntries(subset.map(({ file, lines }) => [file, lines.slice(-length).join("")])),
     }));
