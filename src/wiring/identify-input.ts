@@ -54,10 +54,13 @@ function identifyName(name: string, io: Io): InputKind[] {
   return hasLogs ? ["logs"] : [];
 }
 
+/** Such as the table's document, which no command reads. */
+const otherJsonType = /^\s*\{\s*"type"\s*:\s*"(?!trace")/;
+
 async function identifyFile(file: string, io: Io): Promise<InputKind[]> {
   const { head, close } = await readFileHead(openLog(file, io, () => {}).chunks);
   await close();
-  if (startsLikeTrace(head)) return ["trace"];
+  if (startsLikeTrace(head)) return otherJsonType.test(head) ? [] : ["trace"];
   if (describesServers.test(head)) return ["scenario"];
   if (looksLikeLog(head)) return ["logs"];
   if (looksLikeStatusOutput(head)) return ["status"];

@@ -1,4 +1,6 @@
 import type { ErrorCode } from "../errors/error-codes.ts";
+import { quote } from "../errors/quote-value.ts";
+import { fieldsOf } from "../formats/object-type-guards.ts";
 
 const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
   [/^(?:\s|#[^\n]*(?:\n|$))*$/, ["empty"]],
@@ -14,6 +16,16 @@ const kinds: readonly (readonly [begin: RegExp, fault: ErrorCode])[] = [
 export function detectUnsupportedInput(text: string): ErrorCode | undefined {
   // Only the pattern for empty input needs the whole text.
   return kinds.find(([begin], at) => begin.test(at === 0 ? text : text.slice(0, 2000)))?.[1];
+}
+
+/** The `type` of the JSON that the commands print about a run or an ensemble. */
+const ownDocuments = ["election-table", "explanation", "comparison", "check", "quiz", "diagnosis", "status"];
+
+/** Such a document shares fields with a scenario, so validation would report each of its other fields. */
+export function detectOwnDocument(data: unknown): ErrorCode | undefined {
+  const { type, version } = fieldsOf(data);
+  const known = ownDocuments.find((name) => name === type);
+  return known && version === 1 ? ["documentAsScenario", quote(known)] : undefined;
 }
 
 /** As a key, as in `servers:` or `servers =`. The same word inside a sentence does not count. */
