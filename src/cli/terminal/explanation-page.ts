@@ -28,6 +28,7 @@ export async function renderExplanationPage(
   const protocolService = await loadProtocol(header?.protocol);
   const why: Record<string, string> = {};
   let met = true;
+  let showsOtherLeader = false;
   for (const language of languages) {
     progress.update(() => noticeMessagesOf(context.language).preparingPage);
     // A stream cannot be read twice, so make a new one for each language.
@@ -39,11 +40,12 @@ export async function renderExplanationPage(
     );
     why[language] = own.text.trimEnd();
     met &&= own.met;
+    showsOtherLeader ||= own.showsOtherLeader === true;
   }
   let text = "";
   const printer = await createPagePrinter(protocolService, { write: (html) => (text += html) }, context, { why });
   for (const { line } of numberedLines) printer.line(line);
-  return { text, met };
+  return { text, met, showsOtherLeader };
 }
 
 async function* once<T>(value: T): AsyncGenerator<T> {

@@ -237,6 +237,20 @@ describe("a command that runs the scenario again", () => {
     expect(err).toMatch(/fail leader = fail 5; restart leader = restart 5/);
   });
 
+  test.each([
+    ["--servers 3 --leader 3 --pause leader --why-not 3", false],
+    ["--servers 5 --fail leader --why-not 4", false],
+    ["--servers 5 --fail leader --why-not 4 --json", false],
+    ["--servers 5 --fail leader --why-not 2", true],
+    ["--servers 5 --fail leader --what-if 1.down", false],
+    // S4 leads at the end of both runs, but here it leads from the start, so a follower crashes.
+    ["--servers 5 --fail leader --what-if 4.zxid=9", true],
+    ["--servers 3 --leader 3 --fail leader --what-if 1.down", true],
+  ])("explain %s lists the sids only if a second run has another leader: %s", async (flags, isListed) => {
+    const { code, err } = await runLine(`explain ${flags}`);
+    expect([code, err.includes("roles mean")]).toEqual([0, isListed]);
+  });
+
   test("compare stops each protocol's own leader", async () => {
     const { rows } = JSON.parse((await runLine("compare --start 1,2,3,4,5 --fail leader --json")).out);
     expect(rows.map(({ lostLeader }: { lostLeader: boolean }) => lostLeader)).toEqual(Array(6).fill(true));

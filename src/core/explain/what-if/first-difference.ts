@@ -102,6 +102,18 @@ export function findChangedEarlierElection(original: Explanation, changed: Expla
   return undefined;
 }
 
+/** Whether the same servers lead in both runs, in the same order. */
+export function haveSameLeaders(one: Explanation, other: Explanation): boolean {
+  return listLeaders(one).join() === listLeaders(other).join();
+}
+
+/** Ends with null if no server leads at the end. */
+function listLeaders(run: Explanation): (number | null)[] {
+  const winners = run.parts.flatMap((part) => winnerOf(part) ?? []);
+  const leaders = [...(run.leader === null ? [] : [run.leader]), ...winners, finalLeaderOf(run)];
+  return leaders.filter((sid, at) => sid !== leaders[at - 1]);
+}
+
 function winnerOf(part: Part | undefined): number | undefined {
   const decisions = part?.facts.filter((fact) => fact.kind === "decided");
   return decisions?.findLast(({ sid, leader }) => sid === leader)?.leader;
