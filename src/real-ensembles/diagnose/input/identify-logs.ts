@@ -39,7 +39,7 @@ export interface KnownEnsemble {
   readonly zone: Zone;
 }
 
-type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods"> & {
+type LogReadingOptions = Pick<ReadOptions, "patterns" | "warn" | "pods" | "cutsLog"> & {
   /** Whether to keep the records that cannot be assigned to a server. */
   readonly keepsUnnamed: boolean;
 };
