@@ -15,9 +15,9 @@ const roles: Readonly<Record<string, string>> = {
   "read-only": "is read-only because it has no leader",
 };
 
-function notServingFix(name: string, restartedAt: string | undefined): Advice {
+function notServingFix(name: string, isOne: boolean, restartedAt: string | undefined): Advice {
   return restartedAt === undefined
-    ? advice`These lines do not show the cause. Check whether ${name} has a leader (${command("echo srvr | nc HOST 2181")}), and provide the complete logs of all servers.`
+    ? advice`These lines do not show the cause. Check whether ${name} ${isOne ? "has" : "have"} a leader (${command("echo srvr | nc HOST 2181")}), and provide the complete logs of all servers.`
     : `At ${timeOf(restartedAt)}, ${name} restarted without logging an error. Check whether the process was killed, for example for lack of memory (dmesg). Also check whether a large snapshot makes startup slow. Provide the logs of the other servers.`;
 }
 
@@ -118,7 +118,7 @@ export const messages = {
     },
     effect: () => "Clients cannot use a server that is not serving.",
     fix: ({ isUp, sids, first, restartedAt }, names) => {
-      if (first) return notServingFix(names.affected(sids), restartedAt);
+      if (first) return notServingFix(names.affected(sids), sids.length < 2, restartedAt);
       if (isUp)
         return `Check the log of ${names.affected(sids)}. A server reports that it is not serving while it has no leader or is still starting. A leader with leaderServes=no also reports that it is not serving.`;
       return numberSteps([
