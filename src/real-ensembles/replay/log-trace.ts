@@ -82,11 +82,12 @@ function buildTraceServer(
   // Such a server is recorded as DOWN throughout, but may have been running.
   const isUnseen = unknown && (previous?.state ?? "DOWN") === "DOWN" && !ownEvents.some(({ type }) => type === "state");
   const isStateKnown = isKnown(member.sid) && !(isUnseen && (ownEvents.length > 0 || !wasRefused(member.sid)));
+  // ZooKeeper uses weights only together with groups.
+  const isWeightGuessed = member.isWeightUnknown || (member.weight !== undefined && member.group === undefined);
   const guessedFields = [
     ...(inferred ? ["role"] : []),
     ...(member.member === false && history?.unmentioned.includes(member.sid) ? ["member"] : []),
-    // ZooKeeper uses weights only together with groups.
-    ...(member.weight !== undefined && member.group === undefined ? ["weight"] : []),
+    ...(isWeightGuessed ? ["weight"] : []),
     ...(unknown ? ["zxid", "epoch", "electionEpoch"] : []),
     ...(isStateKnown ? [] : ["state"]),
   ];

@@ -248,13 +248,16 @@ function describeMissingQuorum(part: Part, facts: readonly Fact[], context: Expl
   const { explainMessages, messages, selection } = context;
   const stuck = (part.stuck ?? []).filter(({ sids }) => includesSelectedServer(sids, selection));
   const short = factsOfKind(facts, "short").flatMap(({ sids, vote, supporters, support, groups, pending }) => {
-    if (pending) return explainMessages.pending(formatVote(vote, context), support);
+    // With unknown weights, even a minority of the servers may be a quorum.
+    if (pending || support.guessed === "weights") return explainMessages.pending(formatVote(vote, context), support);
     const others = sids.filter((sid) => !stuck.some((one) => one.sids.includes(sid)));
     if (others.length === 0) return [];
     if (supporters.length === 0) return explainMessages.noneCounted(others, formatVote(vote, context));
     return explainMessages.short(others, formatVote(vote, context), support, groups);
   });
-  const few = factsOfKind(facts, "too-few").map(({ support }) => explainMessages.tooFew(support));
+  const few = factsOfKind(facts, "too-few")
+    .filter(({ support }) => support.guessed !== "weights")
+    .map(({ support }) => explainMessages.tooFew(support));
   const texts = [...short, ...stuck.map((group) => messages.stuck(group)), ...few];
   return texts.length === 0 ? [] : [{ text: explainMessages.paragraph(texts), kinds: ["short"] }];
 }

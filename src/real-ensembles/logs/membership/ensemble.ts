@@ -36,7 +36,8 @@ export function inferEnsemble(
 ): Ensemble {
   const members = seen.list(configured.length > 0 ? new Set() : findZeroWeightServers(records));
   // Ensembles with `group.N` lines get no history, because logs do not show the groups.
-  if (latest.some(({ group }) => group !== undefined)) return { members };
+  const hasGroups = latest.some(({ group }) => group !== undefined) || members.some((one) => one.isWeightUnknown);
+  if (hasGroups) return { members };
   const byReconfig = isReconfigured(records);
   if (!byReconfig && !hasSmallQuorum(records, seen.count)) return { members };
   const all = sortByTime(

@@ -1,0 +1,31 @@
+import { readFileSync } from "node:fs";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+
+// Nine servers in three groups, of which four can be a quorum.
+const logs = { "zookeeper-1.log": readFileSync("fixtures/logs/hierarchical/zookeeper-1.log", "utf8") };
+const groups = ["group.1=1:2:3", "group.2=4:5:6", "group.3=7:8:9"];
+const servers = [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `server.${sid}=zk${sid}:2888:3888`);
+
+async function print(command: string[], files: Record<string, string>): Promise<string> {
+  return (await run([...command, ...Object.keys(files)], { files })).out;
+}
+
+async function listNeeds(files: Record<string, string>): Promise<unknown[]> {
+  const { rows } = JSON.parse(await print(["trace", "-f", "document"], files));
+  const counts: { need: number | null }[] = rows.flatMap((row: { counts: unknown[] }) => row.counts);
+  return [...new Set(counts.map(({ need }) => need))];
+}
+
+test.each(["trace -f table", "explain --full"])("%s states no quorum for groups without a zoo.cfg", async (command) => {
+  const text = (await print(command.split(" "), logs)).replace(/\s+/g, " ");
+  expect(text).toContain("the number of votes needed is unknown without the configuration");
+  expect(text).not.toMatch(/5 (?:of 9|votes are|votes that|are needed)|quorum is 5/);
+});
+
+test("the table's document has the quorum of groups only with a zoo.cfg", async () => {
+  expect(await listNeeds(logs)).toEqual([null]);
+  expect(await listNeeds({ ...logs, "zoo.cfg": `${["dataDir=/data", ...servers, ...groups].join("\n")}\n` })).toEqual([
+    2,
+  ]);
+});
