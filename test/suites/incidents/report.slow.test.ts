@@ -18,6 +18,7 @@ import {
   notificationEntry,
   refusedEntry,
 } from "../../real-ensembles/diagnose/support/log-builder.ts";
+import { readLogs } from "../../real-ensembles/logs/support/all-recordings.ts";
 
 const squeeze = (text: string) => text.replace(/\s+/g, " ");
 
@@ -247,10 +248,13 @@ test.each([
 });
 
 test("lost votes are resolved only if the logs show that they arrive again", async () => {
-  // S1 gets a vote from S2 at 20:02:28.
-  const repaired = await runOn("2012-blocked-election-port", "diagnose");
-  expect(repaired.text).toMatch(
-    /Resolved \[one-way\]: S1 received no votes from S2 [^.]*\. Those votes arrived again later\./,
+  // S1 gets a vote from S2 at 20:02:28. The failed connections are left out, because they would be told instead.
+  const logs = Object.entries(readLogs("fixtures/incidents/2012-blocked-election-port"));
+  const failures = /^.*Cannot open channel to 1 .*\n(?:\D.*\n)*/gm;
+  const files = Object.fromEntries(logs.map(([file, log]) => [file, log.replace(failures, "")]));
+  const repaired = await run(["diagnose", ...Object.keys(files)], { files });
+  expect(squeeze(repaired.out)).toMatch(
+    /Resolved \[one-way\]: S1 and S2 received no votes from each other [^.]*\. Those votes arrived again later\./,
   );
   expect(repaired.code).toBe(0);
   const bypassed = await runOn("77-blocked-election-port", "diagnose");

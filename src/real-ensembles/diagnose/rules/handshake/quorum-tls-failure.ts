@@ -1,7 +1,7 @@
 import { groupBy, sidsOf, sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { sharesServer } from "../../analysis/causes.ts";
-import { connectionFindings } from "../../analysis/failed-connections.ts";
+import { connectionFindings, findRepairedLinks } from "../../analysis/failed-connections.ts";
 import { findCertificateRefusals, isCertificateProblem, type Refusal } from "../../analysis/handshake-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { type Facts, findingFromLogs, findingsOf } from "../../facts/facts.ts";
@@ -22,7 +22,8 @@ export const tlsRule: Rule<"tls"> = {
   endsBy: ["contact"],
   check: (facts) => {
     const outgoing = [...findingsOf("tls", connectionFindings, facts), ...findRejectedCertificates(facts)];
-    return outgoing.length > 0 ? outgoing : findFailedIncomingHandshakes(facts);
+    const lasting = outgoing.length > 0 ? outgoing : findFailedIncomingHandshakes(facts);
+    return [...lasting, ...findingsOf("tls", findRepairedLinks, facts)];
   },
   servers: {
     involved: ({ sids, peers, certificate }) => [...sids, ...peers, ...(certificate?.of ?? [])],

@@ -16,6 +16,7 @@ import {
   type FindingOf,
   includesAll,
   isAmong,
+  ofKind,
   peersOf,
   sidsAndPeers,
 } from "../../model/finding.ts";
@@ -36,6 +37,7 @@ export const oneWayRule: Rule<"one-way"> = {
     if (ending === "service" && isSlowFirstElection(finding, facts)) return "nothing";
     return votesArriveAgain(finding, facts) ? "past" : "warning";
   },
+  isRedundant: (finding, _facts, reported) => isToldAsRepairedLink(finding, reported),
   causedBy: [
     {
       kind: "no-quorum",
@@ -95,6 +97,16 @@ export const oneWayRule: Rule<"one-way"> = {
 function votesArriveAgain({ sids: [sid], peers, mutual, last }: FindingOf<"one-way">, facts: Facts): boolean {
   const hears = (receiver: number, sender: number) => heardSince(receiver, sender, last?.ms ?? 0, facts);
   return sid !== undefined && peers.every((peer) => hears(sid, peer) && (!mutual || hears(peer, sid)));
+}
+
+/** The failed connections of the same time show why the votes were missing. */
+function isToldAsRepairedLink(finding: FindingOf<"one-way">, reported: readonly Finding[]): boolean {
+  const { past, first, last } = finding;
+  if (!past) return false;
+  return ofKind("unreachable", reported).some((link) => {
+    const isSameTime = (link.first?.ms ?? 0) < (last?.ms ?? 0) && (link.last?.ms ?? 0) > (first?.ms ?? 0);
+    return link.past && isSameTime && includesAll(sidsAndPeers(link), sidsAndPeers(finding));
+  });
 }
 
 const firstElectionMs = 60_000;

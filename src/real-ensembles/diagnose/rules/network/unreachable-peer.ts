@@ -7,7 +7,12 @@ import {
   isSuspectedWildcard,
   peersUnlessBrief,
 } from "../../analysis/causes.ts";
-import { connectionFindings, findBriefFailures, firewallHints } from "../../analysis/failed-connections.ts";
+import {
+  connectionFindings,
+  findBriefFailures,
+  findRepairedLinks,
+  firewallHints,
+} from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf, graceMs } from "../../facts/facts.ts";
 import { durationMs, type Finding, type FindingOf, includesAll, ofKind, sidsAndPeers } from "../../model/finding.ts";
@@ -24,6 +29,7 @@ export const unreachableRule: Rule<"unreachable"> = {
   check: (facts) => [
     ...findingsOf("unreachable", connectionFindings, facts),
     ...findingsOf("unreachable", findBriefFailures, facts),
+    ...findingsOf("unreachable", findRepairedLinks, facts),
   ],
   isRedundant: isNoteBesideOthers,
   basis: "observed",
@@ -35,6 +41,8 @@ export const unreachableRule: Rule<"unreachable"> = {
     ...firewallHints(finding.peers, facts),
     ...findPeersNotConnectingBack(finding, all),
   }),
+  // What happened after a repair did not break the link.
+  ignoresAsCause: ({ past, last }, other) => past === true && (other.first?.ms ?? 0) > (last?.ms ?? 0),
   causedBy: [
     {
       kind: "loopback",

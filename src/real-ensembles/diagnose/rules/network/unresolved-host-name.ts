@@ -1,5 +1,10 @@
 import { isNoteBesideOthers, isSameServer, peersUnlessBrief, sharesServer } from "../../analysis/causes.ts";
-import { connectionFindings, findBriefFailures, findUnresolvedHosts } from "../../analysis/failed-connections.ts";
+import {
+  connectionFindings,
+  findBriefFailures,
+  findRepairedLinks,
+  findUnresolvedHosts,
+} from "../../analysis/failed-connections.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
 import { type Finding, includesAll, sidsAndPeers } from "../../model/finding.ts";
@@ -16,6 +21,7 @@ export const unresolvedRule: Rule<"unresolved"> = {
   check: (facts) => [
     ...findingsOf("unresolved", connectionFindings, facts),
     ...findingsOf("unresolved", findBriefFailures, facts),
+    ...findingsOf("unresolved", findRepairedLinks, facts),
     ...findUnresolvedHosts(facts),
   ],
   isRedundant: isNoteBesideOthers,

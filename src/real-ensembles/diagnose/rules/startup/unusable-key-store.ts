@@ -1,5 +1,5 @@
 import { groupBy, sidsOf } from "../../../../core/lists.ts";
-import { connectionFindings } from "../../analysis/failed-connections.ts";
+import { connectionFindings, findRepairedLinks } from "../../analysis/failed-connections.ts";
 import { describeKeyStoreError } from "../../analysis/handshake-failures.ts";
 import { classifyExits, endingsOfCrash } from "../../analysis/process-exits.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -19,6 +19,7 @@ export const keyStoreRule: Rule<"key-store"> = {
   check: (facts) => [
     ...findingsOf("key-store", classifyExits, facts),
     ...findingsOf("key-store", connectionFindings, facts),
+    ...findingsOf("key-store", findRepairedLinks, facts),
     ...findClientStoreErrors(facts),
     ...findMissingKeyStores(facts),
   ],
