@@ -26,8 +26,8 @@ export function doEpochsDifferAt(view: ZooKeeperView, moment: number): boolean {
 /** Where a zxid such as 1:0 comes from. */
 export type EpochStartOrigin = { readonly epoch: number; readonly leader: number } & (
   | { readonly kind: "former-leader" }
-  /** `receivers` got it in a snapshot. The leader's `otherFollowers` lack it. */
-  | { readonly kind: "copy"; readonly receivers: readonly number[]; readonly otherFollowers: readonly number[] }
+  /** `receivers` got it in a snapshot. */
+  | { readonly kind: "copy"; readonly receivers: readonly number[] }
 );
 
 /** The zxids such as 1:0 that a voter has at `to`, and none had at `from`. */
@@ -43,7 +43,6 @@ export function findNewEpochStarts(view: ZooKeeperView, { from, to }: Range): Ep
     if (leader === undefined) return [];
     const holders = voters.filter((sid) => currentVoteAt(view, sid, to).zxid === zxid);
     if (holders.includes(leader)) return [{ kind: "former-leader", epoch, leader }];
-    const otherFollowers = timeline.followersAt(leader, to).filter((sid) => !holders.includes(sid));
-    return [{ kind: "copy", epoch, leader, receivers: holders, otherFollowers }];
+    return [{ kind: "copy", epoch, leader, receivers: holders }];
   });
 }

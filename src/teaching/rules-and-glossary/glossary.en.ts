@@ -40,7 +40,7 @@ export const messages: GlossaryMessages = {
     write: (epoch, counter) =>
       `write ${counter} of epoch ${epoch}. A zxid is epoch:counter; in hex, the last 8 digits are the counter. It is higher than every zxid of an earlier epoch`,
     epochStart: (epoch) =>
-      `the start of epoch ${epoch}, not a write. A zxid is epoch:counter, and the first write of this epoch is ${epoch}:1. Until that write, the leader holds ${epoch}:0 in memory, and a server that joins later can get it in a snapshot. It is higher than every zxid of an earlier epoch. So such a server can win the next election against servers with the same writes`,
+      `the start of epoch ${epoch}, not a write. A zxid is epoch:counter, and the first write of this epoch is ${epoch}:1. Until that write, the leader holds ${epoch}:0 only in memory, so a crash would erase it. A server that joins later can get it in a snapshot, which is a copy of the leader's data. The other followers keep their zxids. ${epoch}:0 is higher than every zxid of an earlier epoch. So a late joiner can win the next election against servers with the same writes`,
   },
 
   terms: {

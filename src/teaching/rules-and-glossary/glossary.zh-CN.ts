@@ -9,7 +9,7 @@ export const messages: GlossaryMessages = {
     write: (epoch, counter) =>
       `epoch ${epoch} 的第 ${counter} 次写入。zxid 写作“epoch:计数器”；写成十六进制时，最后 8 位是计数器。它比更早的 epoch 的所有 zxid 都大`,
     epochStart: (epoch) =>
-      `epoch ${epoch} 的起点，不是写入。zxid 写作“epoch:计数器”，这个 epoch 的第一次写入是 ${epoch}:1。在那之前，Leader 只把 ${epoch}:0 记在内存里，之后加入的服务器可能通过快照得到它。它比更早的 epoch 的所有 zxid 都大，所以在下一次选举中，这样的服务器能胜过写入相同的其他服务器`,
+      `epoch ${epoch} 的起点，不是写入。zxid 写作“epoch:计数器”，这个 epoch 的第一次写入是 ${epoch}:1。在那之前，Leader 只把 ${epoch}:0 记在内存里，一宕机就会丢失。之后加入的服务器可能通过快照（Leader 数据的完整副本）得到它，其他 Follower 的 zxid 不变。${epoch}:0 比更早的 epoch 的所有 zxid 都大，所以在下一次选举中，后加入的服务器能胜过写入相同的其他服务器`,
   },
 
   terms: {

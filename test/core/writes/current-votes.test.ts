@@ -32,8 +32,8 @@ test.each([
 
 test("a zxid such as 1:0 is explained in the step in which it first appears", async () => {
   expect(await describeLastStep("fail 1")).toBeUndefined();
-  expect(await describeLastStep("fail 1; start 1")).toMatch(
-    /^S1 joined S3 .* copy .* 1:0.* higher than .* S2 lacks it: [^.]*\. The leader's own 1:0 does not count/,
+  expect(await describeLastStep("fail 1; start 1")).toBe(
+    "S1 joined S3 late and got zxid 1:0, which is not a write, but is higher than all earlier zxids.",
   );
   expect(await describeLastStep("fail 1; start 1; fail 2; start 2")).toBeUndefined();
   expect(await describeLastStep("fail 1; fail 2")).toMatch(/^S3 led epoch 1 and did not crash/);

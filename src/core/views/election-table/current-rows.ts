@@ -53,7 +53,7 @@ export function describeNewEpochStarts(
 ): string | undefined {
   const sentences = findNewEpochStarts(view, step).map((origin) =>
     origin.kind === "copy"
-      ? messages.current.copiedStart(origin.epoch, origin.leader, origin.receivers, origin.otherFollowers)
+      ? messages.current.copiedStart(origin.epoch, origin.leader, origin.receivers)
       : messages.current.keptStart(origin.epoch, origin.leader),
   );
   return sentences.length === 0 ? undefined : messages.sentences(sentences);
