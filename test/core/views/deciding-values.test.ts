@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { property } from "../../support/property-runs.ts";
+import { property, seededBy } from "../../support/property-runs.ts";
 import { sampleRuns } from "../../support/tiers.ts";
 
 async function print(command: string): Promise<string> {
@@ -62,6 +62,27 @@ test.each(["simulate", "explain"])("in %s, the rule for zxids without a colon fo
   expect(text).toContain("The zxid 1:0 is from epoch 1. A zxid without a colon is from an earlier epoch");
   expect(text.split("not a write")).toHaveLength(2);
   expect(await print(`${command} ${returns}`)).not.toContain("is from epoch");
+});
+
+const withWrite = "One write before the failure would have removed the difference.";
+
+test.each([
+  ["--servers 3 --start 3,2,1 --fail leader", true],
+  ["--servers 3 --start 3,2,1 --pause leader", true],
+  ["--servers 3 --start 3,2,1 --partition 1,2/3", true],
+  // S5 would win by its sid too.
+  [`${inTurn} --fail 3`, false],
+  // S2 is down during the write, and has no zxid of epoch 1 either way.
+  ["--servers 3 --start 3,2,1 --fail 2 --fail 3 --restart 2", false],
+])("%s says that a write would have removed the difference: %s", async (flags, isSaid) => {
+  for (const command of ["simulate", "explain"]) {
+    const text = await print(`${command} ${flags}`);
+    expect(text).toContain("got zxid 1:0");
+    expect(text.includes(withWrite)).toBe(isSaid);
+  }
+  expect((await print(`simulate ${flags} --lang zh-CN`)).replaceAll(" ", "").includes("故障前只要有一次写入")).toBe(
+    isSaid,
+  );
 });
 
 test("a run of only two steps still names the step", async () => {
@@ -240,3 +261,51 @@ test("an election has a sentence on a value if, and only if, the raw trace bears
   );
   expect(sentences).toBeGreaterThan(5);
 });
+
+/** The servers start in turn, so that some get a zxid such as 1:0. Then servers fail, pause, return or are cut off. */
+const randomSteps = fc
+  .tuple(
+    fc.constantFrom(3, 5).chain((size) => fc.shuffledSubarray([1, 2, 3, 4, 5].slice(0, size), { minLength: size })),
+    fc.array(fc.noBias(fc.tuple(fc.constantFrom("fail", "fail", "pause", "partition"), fc.nat(4))), { maxLength: 4 }),
+    fc.constantFrom("fail", "pause"),
+  )
+  .map(([order, faults, last]) => {
+    const repairs = new Map<number, string>();
+    const steps = faults.map(([kind, index]) => {
+      const sid = (index % order.length) + 1;
+      const repair = repairs.get(sid);
+      if (repairs.delete(sid)) return `${repair}`;
+      repairs.set(sid, { fail: `--restart ${sid}`, pause: `--resume ${sid}`, partition: "--heal" }[kind]);
+      return `--${kind} ${sid}`;
+    });
+    const starts = order.map((sid) => `--start ${sid}`);
+    return { servers: `--servers ${order.length}`, steps: [...starts, ...steps, `--${last} leader`] };
+  });
+
+test(
+  "if a write is said to remove the difference, then the run with that write has equal zxids",
+  property,
+  async () => {
+    let claims = 0;
+    await fc.assert(
+      fc.asyncProperty(fc.noBias(randomSteps), async ({ servers, steps }) => {
+        const notes = (await print(`simulate ${servers} ${steps.join(" ")} --full`)).split(/ Step (?=\d)/).slice(1);
+        for (const note of notes.filter((one) => one.includes(withWrite))) {
+          const number = Number.parseInt(note, 10);
+          const changed = [...steps.slice(0, number - 1), "--write 1", steps[number - 1]];
+          const events = (await readEvents(`${servers} ${changed.join(" ")}`)).filter(
+            ({ step }) => step === number + 1,
+          );
+          const own = events.filter(({ type, by }) => type === "vote" && by === "initial");
+          const winner = events.find(({ type }) => type === "decide")?.leader;
+          expect(own.length).toBeGreaterThan(1);
+          expect(new Set(own.map(({ vote }) => vote.zxid)).size).toBe(1);
+          expect(note).not.toContain(`S${winner} got zxid`);
+          claims++;
+        }
+      }),
+      { ...sampleRuns(120), ...seededBy("one write") },
+    );
+    expect(claims).toBeGreaterThan(0);
+  },
+);

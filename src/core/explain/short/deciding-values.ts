@@ -3,10 +3,12 @@
 import { sidsOf } from "../../lists.ts";
 import type { DecidingValue } from "../../messages/election-table.en.ts";
 import type { Timeline } from "../../timeline/timeline.ts";
-import { firstDifference, isBetterVote } from "../../trace/cluster/compare-votes.ts";
+import { firstDifference, hasHigherSid, isBetterVote } from "../../trace/cluster/compare-votes.ts";
 import type { DecideEvent, EpochEvent, PhaseEvent, Vote } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
+import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { NetworkSplit } from "../../trace/trackers/network-split.ts";
 import { ownVoteAt } from "../../writes/own-votes.ts";
 import { epochOf, isEpochStart } from "../../zxid.ts";
 import { canWin } from "../why-leader-won.ts";
@@ -26,11 +28,43 @@ export function findDecidingValues(decision: Occurrence<DecideEvent>, timeline: 
   const beaten = rivals.map((sid) => ownVoteAt(view, sid, decision.index)).filter((own) => isBetterVote(vote, own));
   const decides = (field: DecidingValue["field"]) => beaten.some((own) => firstDifference(vote, own) === field);
 
-  const zxid = decides("zxid") && isEpochStart(vote.zxid) ? findOrigin("zxid", decision, view) : undefined;
+  let zxid = decides("zxid") && isEpochStart(vote.zxid) ? findOrigin("zxid", decision, view) : undefined;
+  const beatsHigherSid = beaten.some((own) => hasHigherSid(own, vote));
+  if (zxid && beatsHigherSid && wouldWriteEqualizeVoters(decision, timeline))
+    zxid = { ...zxid, isRemovedByWrite: true };
   // "The start of epoch 2" tells the epoch too.
   if (zxid?.epoch === vote.peerEpoch) return [zxid];
   const epoch = decides("peerEpoch") ? findOrigin("peerEpoch", decision, view) : undefined;
   return [epoch, zxid].filter((value) => value !== undefined);
+}
+
+/**
+ * True if one write before the step of this election would have reached all who voted for the winner. That is certain
+ * if the step is a failure, and they all followed a serving leader until then.
+ */
+function wouldWriteEqualizeVoters(decision: Occurrence<DecideEvent>, timeline: Timeline): boolean {
+  const { view, terms } = timeline;
+  const step = view.steps.findLast(({ from }) => from <= decision.index);
+  if (!step) return false;
+  const { fail, at, pause, partition, cut } = parseStep(step.step.action);
+  // A crash point interrupts the previous step, so no write fits in between.
+  if (!(fail ?? pause ?? partition ?? cut) || at !== undefined) return false;
+
+  // An earlier winner in this step would begin another epoch after the write.
+  const firstOfStep = terms.find((term) => term.decision && term.decision.index >= step.from);
+  if (firstOfStep?.decision?.index !== decision.index) return false;
+
+  // After a step with a time limit, or behind a broken link, a server can be FOLLOWING and get no writes.
+  const earlier = view.steps.slice(0, step.number - 1).map((one) => one.step.action);
+  if (earlier.at(-1)?.["for"] !== undefined) return false;
+  if (!NetworkSplit.afterSteps(view.trace.header.cluster, earlier).isWhole) return false;
+
+  const leader = sidsOf(view.trace.header.cluster.servers).find(
+    (sid) => timeline.serverAt(sid, step.from).kind === "leads",
+  );
+  if (leader === undefined) return false;
+  const reached = [leader, ...timeline.followersAt(leader, step.from)];
+  return timeline.votersFor(decision).every((sid) => reached.includes(sid));
 }
 
 /** By step. If a step elects several leaders, the last one counts. */
