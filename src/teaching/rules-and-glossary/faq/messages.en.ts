@@ -42,6 +42,7 @@ export const messages = {
   sequence:
     "ordering, order of writes, ordering, total order, in order, sequence, sequential order, order guarantee, ordered",
   paxos: "paxos, multi paxos, basic paxos algorithm",
+  raftTerm: "term",
   afterwards:
     "after it wins, after winning, after being elected, after it is elected, newly elected, after the election, after election, after a leader is elected, after the leader is elected, after leader election, once a leader is elected, next",
   assigns:

@@ -36,6 +36,7 @@ export const messages: FaqMessages = {
   sequence:
     "事务的顺序性, 事务顺序性, 事务的顺序, 事务的有序性, 顺序性, 有序性, 有序, 写入顺序, 事务顺序, 顺序, 全局有序",
   paxos: "paxos 算法, paxos 协议",
+  raftTerm: "term",
   afterwards:
     "选出来后, 选出来之后, 选出后, 选出之后, 选举后, 选举之后, 选举完成后, 选举完, 选完, 当选后, 当选之后, 选举结束后, 选出 leader 后, 接下来",
   assigns: "指定, 手动, 人工, 强制, 手工, 固定, 设置 leader, 控制, 配置 leader, 设为, 切换 leader, 手动切换",

@@ -9,6 +9,8 @@ export interface OtherSystem {
   readonly electionTerms: readonly TermId[];
   /** For a question that compares the system with ZooKeeper. */
   readonly comparisonQuestion?: QuestionId;
+  /** For a question that names the system and ZooKeeper's epoch. */
+  readonly epochQuestion?: QuestionId;
   /** More keywords by glossary term: "replica" in a question about Kafka finds ISR. */
   readonly terms: Partial<Record<TermId, readonly string[]>>;
 }
@@ -33,6 +35,7 @@ const systems: readonly OtherSystem[] = [
     names: ["raft", "etcd", "consul"],
     electionTerms: ["candidate"],
     comparisonQuestion: "zab-raft",
+    epochQuestion: "epoch-term",
     terms: { candidate: ["term", "log", "任期", "日志", "日誌"], "pre-vote": [] },
   },
   {
@@ -96,7 +99,11 @@ export function answerSystemQuestion(
   const means = (ids: readonly string[]) => words.filter((word) => ids.some((id) => word.meanings.has(id)));
   const ids = Object.keys(terms);
   const versions = words.filter(({ text }) => /^\d/.test(text));
-  if (new Set([...means([...coveredMeanings, ...ids, "Zab"]), ...versions]).size < words.length) return undefined;
+  const covers = (more: readonly string[]) =>
+    new Set([...means([...coveredMeanings, ...ids, "Zab", ...more]), ...versions]).size === words.length;
+  const epochQuestion = asked.length === 1 ? asked[0]?.epochQuestion : undefined;
+  if (epochQuestion && means(["epoch"]).length > 0 && covers(["epoch", "same"])) return { question: epochQuestion };
+  if (!covers([])) return undefined;
   const named = ids.filter((id) => means([id]).length > 0);
   // "How is this different from Raft?" need not name ZooKeeper.
   const impliesZab =

@@ -258,6 +258,7 @@ export const faqAnswers: readonly Answer[] = [
     patterns: ["changes epoch|peerEpoch|currentEpoch|acceptedEpoch", "when epoch"],
     alsoAllowed: "when why leader election elects who howMany handles purpose",
   },
+  { entry: { question: "epoch-term" }, patterns: ["epoch raftTerm differ|same|and"], alsoAllowed: "differ same" },
   {
     entry: { question: "tie" },
     patterns: ["ties", "ties handles|vote|prevents", "ties election|elects"],
@@ -332,6 +333,11 @@ export const faqAnswers: readonly Answer[] = [
   },
   { entry: { terms: ["ports"] }, patterns: ["ports howMany|why|differ"], alsoAllowed: "purpose howMany" },
   { entry: { terms: ["pk"] }, patterns: ["changes vote", "pk when|why"], alsoAllowed: "when why handles" },
+  {
+    entry: { question: "self-vote" },
+    patterns: ["why self vote|elects|internal-vote"],
+    alsoAllowed: "when leader election round howMany looking",
+  },
   { entry: { terms: ["internal-vote"] }, patterns: ["self vote|elects"], alsoAllowed: "why when who leader" },
   { entry: { terms: ["tally"] }, patterns: ["who tally"] },
   { entry: { terms: ["outofelection"] }, patterns: ["late leadsNow", "late finds leader"], alsoAllowed: "joins" },
