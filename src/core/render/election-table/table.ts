@@ -1,4 +1,5 @@
 import type { Party } from "../../trace/format/protocol-events.ts";
+import type { CellMeaning, CountSymbol } from "./symbols.ts";
 
 /** An election with one column per server and time running downwards. Servers are identified by column index. */
 export interface ElectionTable {
@@ -52,6 +53,10 @@ export interface ElectionTableRow {
   readonly cells: readonly ElectionTableCell[];
   /** A narrow table continues it on the next line, after a comma. */
   readonly count?: string;
+  /** The parts of `count`. Only for the key of `simulate --play`, as are `field` and a cell's `meaning`. */
+  readonly countSymbols?: readonly CountSymbol[];
+  /** Set for a row of zxids or epochs. */
+  readonly field?: "zxid" | "peerEpoch";
   /** A row that is needed only if votes are shortened, such as the zxids when `(1, 8)` becomes `S1`. */
   readonly onlyShort?: boolean;
   /** For a row of `CurrentValues`: the number of its step. */
@@ -126,6 +131,7 @@ export interface ElectionTableCell {
   readonly tone?: "leads" | "gone" | "same";
   /** If absent, `shapeOf` chooses a shape from `tone`. */
   readonly shape?: CellShape;
+  readonly meaning?: CellMeaning | undefined;
   /** The cell shows the state as of this trace line. */
   readonly line?: number;
 }

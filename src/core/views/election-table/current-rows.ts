@@ -1,11 +1,14 @@
 /** Words what each server would vote with now. */
 import type { ElectionTableMessages } from "../../messages/election-table.en.ts";
-import type { CurrentValues } from "../../render/election-table/table.ts";
+import type { CurrentValues, ElectionTableCell } from "../../render/election-table/table.ts";
 import { votersOf } from "../../timeline/history.ts";
 import type { Vote } from "../../trace/format/events.ts";
 import type { Range, ZooKeeperView } from "../../trace/trace-view.ts";
 import { currentVoteAt, doEpochsDifferAt, findNewEpochStarts } from "../../writes/current-votes.ts";
 import { isEpochStart, shortZxid } from "../../zxid.ts";
+import type { DataField } from "./row.ts";
+
+const noVote: ElectionTableCell = { text: "-", meaning: { kind: "no-vote" } };
 
 export function listCurrentValues(view: ZooKeeperView, messages: ElectionTableMessages): CurrentValues[] {
   const beginning = { from: 0, to: view.steps[0]?.from ?? view.trace.events.length };
@@ -22,12 +25,15 @@ function readCurrentValues(
   const votes = view.trace.header.cluster.servers.map(({ sid }) =>
     voters.has(sid) ? currentVoteAt(view, sid, step.to) : undefined,
   );
-  const toRow = (name: string, format: (vote: Vote) => string) => {
-    const cells = votes.map((vote) => ({ text: vote ? format(vote) : "-" }));
-    return { label: messages.current.label(name), pastLabel: name, isIndented: true, cells, afterStep };
+  const toRow = (field: DataField, name: string, toCell: (vote: Vote) => ElectionTableCell) => {
+    const cells = votes.map((vote) => (vote ? toCell(vote) : noVote));
+    return { label: messages.current.label(name), pastLabel: name, field, isIndented: true, cells, afterStep };
   };
-  const epochs = toRow(messages.epoch, ({ peerEpoch }) => String(peerEpoch));
-  const zxids = toRow(messages.zxid, ({ zxid }) => shortZxid(zxid));
+  const epochs = toRow("peerEpoch", messages.epoch, ({ peerEpoch }) => ({ text: String(peerEpoch) }));
+  const zxids = toRow("zxid", messages.zxid, ({ zxid }) => ({
+    text: shortZxid(zxid),
+    meaning: { kind: "zxid", zxid },
+  }));
   const showsEpochs = doEpochsDifferAt(view, step.to);
   return {
     rows: showsEpochs ? [epochs, zxids] : [zxids],

@@ -11,6 +11,7 @@ import { buildLegends, buildVoteDetailRows, describeOmittedEpochs } from "./narr
 import { renderCells } from "./render-cells.ts";
 import { type DataRow, findData, isLabelOnly, type Row, type RowCause, separateVotes } from "./row.ts";
 import { formatLabelWithoutCells, formatRowLabel, type LabelOptions } from "./row-labels.ts";
+import { addDataMeanings, addMeanings } from "./symbols.ts";
 
 export interface RowContext extends Wording, LabelOptions {
   readonly signs: Symbols;
@@ -18,6 +19,8 @@ export interface RowContext extends Wording, LabelOptions {
   readonly firstZxids?: DataRow | undefined;
   /** Whether a row such as "S1 starts, round 1" also gets its `unfolded` form, which pictures do not need. */
   readonly mayUnfold?: boolean;
+  /** Whether the cells and counts also say what they mean, for a key. */
+  readonly hasMeanings?: boolean;
 }
 
 export function buildElectionTable(rows: readonly Row[], rowContext: RowContext): ElectionTable {
@@ -49,9 +52,10 @@ function addFirstZxids(rendered: ElectionTableRow[], rows: readonly Row[], conte
   const hasEmptyCells = rows.some((row) => findData(row, "zxid")?.values.includes(undefined));
   if (!hasGivenData && !hasEmptyCells) return rendered;
   const { cells, ...label } = renderDataRow(firstZxids, context);
+  const noVote = context.hasMeanings ? ({ kind: "no-vote" } as const) : undefined;
   const row = {
     ...label,
-    cells: cells.map((cell, at) => (votes[at] ? cell : { ...cell, text: "-" })),
+    cells: cells.map((cell, at) => (votes[at] ? cell : { ...cell, text: "-", meaning: noVote })),
     onlyShort: true,
   };
   if (first.cause.kind !== "first") return [row, ...rendered];
@@ -64,7 +68,7 @@ function renderRow(row: Row, above: Row | undefined, context: RowContext): Elect
   const { cause } = row;
   const { messages } = context;
   const label = withStepNumber(formatRowLabel(cause, messages, context), cause);
-  return {
+  const rendered = {
     label: row.isFirstRound ? messages.withFirstRound(label) : label,
     ...(cause.kind === "first" && { isInitialState: true }),
     ...(isConsequence(cause) && { isIndented: true }),
@@ -76,6 +80,7 @@ function renderRow(row: Row, above: Row | undefined, context: RowContext): Elect
     line: traceLineOf(row),
     ...(row.isFirstRound && context.mayUnfold && { unfolded: renderUnfolded(row, above, context) }),
   };
+  return context.hasMeanings ? addMeanings(rendered, row, messages, context.signs.check) : rendered;
 }
 
 function renderUnfolded(row: Row, above: Row | undefined, context: RowContext): ElectionTableRow[] {
@@ -109,7 +114,8 @@ function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
   return (row.data ?? []).map((data) => renderDataRow(data, context));
 }
 
-function renderDataRow({ field, values }: DataRow, { messages, notation }: RowContext): ElectionTableRow {
+function renderDataRow(data: DataRow, { messages, notation, hasMeanings = false }: RowContext): ElectionTableRow {
+  const { field, values } = data;
   const cells = values.map((value) => {
     if (value === undefined) return { text: "" };
     if (field === "peerEpoch") return { text: String(value) };
@@ -118,7 +124,8 @@ function renderDataRow({ field, values }: DataRow, { messages, notation }: RowCo
       ...(notation.split && { withoutEpoch: { text: String(counterOf(value)) } }),
     };
   });
-  return { label: field === "peerEpoch" ? messages.epoch : messages.zxid, isIndented: true, cells };
+  const rendered = { label: field === "peerEpoch" ? messages.epoch : messages.zxid, isIndented: true, cells };
+  return hasMeanings ? addDataMeanings(rendered, data) : rendered;
 }
 
 function withStepNumber(label: string, cause: RowCause): string {
