@@ -1,4 +1,4 @@
-import type { TermId } from "../glossary.ts";
+import { type TermId, termOf } from "../glossary.ts";
 import type { FaqMessages } from "./messages.en.ts";
 import type { FaqEntry, QuestionId } from "./patterns.ts";
 import { buildDictionary, type DictionaryEntry, tokenize } from "./tokenize.ts";
@@ -76,6 +76,13 @@ export function findOtherSystems(phrase: string): readonly OtherSystem[] {
   const names = systems.flatMap((system) => system.names.map((name) => [name, system.electionTerms.join()] as const));
   const named = tokenize(phrase, buildDictionary(names, [])).flatMap(({ meanings }) => [...meanings]);
   return systems.filter(({ electionTerms }) => named.includes(electionTerms.join()));
+}
+
+/** The systems that have this glossary term. Empty for a term of ZooKeeper. */
+export function findSystemsOfTerm(id: TermId): readonly OtherSystem[] {
+  const owners = systems.filter(({ terms }) => Object.hasOwn(terms, id));
+  // The other terms are shown by a run such as `simulate raft-stale-leader`.
+  return owners.length > 0 ? owners : findOtherSystems(termOf(id).run);
 }
 
 /**
