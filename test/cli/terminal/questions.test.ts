@@ -115,8 +115,7 @@ test.each([
   ["five-server-restart", "where does the 207 ms come from?", "How long could clients", "207 ms"],
   ["five-server-cold-start", "S4的zxid为什么比leader还大", "end in :0", "S4 joined S3 late"],
   ["--servers 3 --leader 3 --fail 2,3", "现在还能写吗", "Can clients read and write now?", "lients can"],
-  ["five-server-restart", "为什么每台服务器一开始都投给自己？", "internal vote", "starts by voting for itself"],
-  [paused, "why does everyone vote for themselves first?", "internal vote", "starts by voting for itself"],
+  [paused, "why does everyone vote for themselves first?", "first vote for itself", "knows only its own data"],
   ["five-server-restart", "is a vote a ballot?", 'What does "vote" mean?', "a proposal for who should lead"],
   ["five-server-restart", "does the observer see the epoch?", '"observer" and "epoch"', "one leader's time in office"],
 ])("in %s, %s gets a menu, in which %s gives: %s", async (flags, line, title, text) => {
@@ -133,7 +132,22 @@ test("a question on writes gets the notes of the run first, and the general answ
 
 test("a menu leaves out entries that hardly match", async () => {
   const [, , menu] = await typeLines(`simulate ${paused} --play`, ["99", "what does the star mean?"]);
-  expect(listEntries(menu)).toEqual(["Why did servers vote for another server (*)?"]);
+  expect(listEntries(menu)).toEqual([
+    "Why did servers vote for another server (*)?",
+    "What do the symbols in the table mean?",
+  ]);
+});
+
+test.each([
+  ["", "Is ZooKeeper CP or AP?", false],
+  ["", "does the partition leader in Kafka matter here?", true],
+  ["kafka-offline-partition ", "does the partition leader matter here?", true],
+])("a menu has at most one misconception, and Kafka only if it is named: %s%s", async (name, line, hasKafka) => {
+  const [, , menu] = await typeLines(`simulate ${name}--play`, ["99", line]);
+  const entries = listEntries(menu);
+  expect(entries).not.toEqual([]);
+  expect(/Kafka|replica/.test(entries.join())).toBe(hasKafka);
+  expect(entries.filter((entry) => entry.startsWith("Misconception")).length).toBeLessThanOrEqual(1);
 });
 
 test("a next step runs only when it is picked, and Enter only closes the menu", async () => {
@@ -218,6 +232,13 @@ test.each([
   ["why 5 servers", "With 5 servers, 3 must be up"],
   ["为什么要重新选举", "When is there an election?"],
   ["what does (2, 8) mean?", "a proposal for who should lead"],
+  ["How does ZooKeeper elect a leader?", "the process in which servers"],
+  ["leader是怎么选出来的", "the process in which servers"],
+  ["When does a server change its vote?", "the comparison of two votes"],
+  ["how is a write committed?", "the phase of normal operation"],
+  ["what is syncLimit?", "the length of one tick"],
+  ["为什么每台服务器一开始都投给自己？", "knows only its own data"],
+  ["is an epoch like a term in Raft?", "raises the term before it asks for votes"],
   ["how is Zab different from Raft?", "How do Zab and Raft differ?"],
   ["zxid相同怎么办", "On a tie, the highest id won"],
   ["does the highest id always win?", '"The largest server id always wins."'],
@@ -230,7 +251,7 @@ test.each([
 });
 
 test.each([
-  "what is the zxid now?",
+  "what is the epoch of the new leader?",
   "how many servers are up?",
   "原来的leader是谁",
 ])("%s may ask about the run, so it gets a menu", async (line) => {
@@ -290,7 +311,6 @@ test.each([
   ["--play", "5", "fial 3", "not understood"],
   ["--play", "5", "prtition 1/2,3,4,5", "not understood"],
   ["--play", "5", "fail", "not understood"],
-  ["--play", "5", "what is for lunch?", "Nothing matches"],
   ["--servers 3 --play", "0", "why", "No server has started yet"],
   ["--servers 5 --leader 3 --start 5 --play", "1", "why", "Go to row 3 first"],
 ])("in simulate %s, at row %s, %s gets one line below the prompt", async (flags, row, line, reply) => {
