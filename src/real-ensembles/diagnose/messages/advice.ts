@@ -28,6 +28,8 @@ export type Step =
       readonly text: string;
       /** The report explains how to wait between two servers. */
       readonly isRolling?: true;
+      /** A missing server can rejoin only after this step. So nobody must wait for it, or try to bring it back first. */
+      readonly precedesRejoin?: true;
     };
 
 interface Setting {

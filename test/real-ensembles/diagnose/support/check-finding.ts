@@ -60,7 +60,7 @@ export function checkMessages(finding: Finding): void {
 
 function fixOf(finding: Finding): Advice {
   const { findings, createNames } = diagnoseMessagesOf("en");
-  const known = { running: [], mayHave: () => true, mayBeAtLeast: () => true };
+  const known = { running: [], joined: [], mayHave: () => true, mayBeAtLeast: () => true };
   return (findings[finding.kind] as FindingMessages<Finding>).fix(finding, createNames([]), known);
 }
 

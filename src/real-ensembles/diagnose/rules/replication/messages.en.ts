@@ -6,7 +6,17 @@ import { chooseFollowFix } from "../../messages/connection-fix.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
 import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
-import { findNewestData, launch, restart, restartEach, restartInTurn } from "../../messages/steps.en.ts";
+import { findStuckFollowers } from "../../messages/restart-fix.ts";
+import {
+  askMode,
+  findNewestData,
+  initial,
+  launch,
+  restart,
+  restartBeforeRejoin,
+  restartEach,
+  restartInTurn,
+} from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication.ts";
 
@@ -100,6 +110,13 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
   }
 }
 
+function restartWithNewLimit(stuck: readonly number[], names: Names): Advice {
+  if (stuck.length === 0) return advice`${initial(restartInTurn())}.`;
+  const restartServing = restartBeforeRejoin("Restart the servers that serve clients");
+  const restartStuck = restart(names, stuck, `restart ${names.of(stuck)}`);
+  return advice`${restartServing}, the leader last. After each restart, wait until they all serve again (${askMode}), but do not wait for ${names.of(stuck)}.\nThen ${restartStuck}.`;
+}
+
 export const messages = {
   "cannot-commit": {
     what: ({ sids }, names) =>
@@ -152,12 +169,13 @@ export const messages = {
     },
     effect: ({ followers, hosts }) =>
       `${followers.length + hosts.length > 1 ? "The disconnected followers" : "The disconnected follower"} must reconnect and synchronize again.`,
-    fix: ({ sids, followers, hosts, loading, isLimitUnknown, mutual }, names) => {
+    fix: (finding, names, known) => {
+      const { sids, followers, hosts, loading, isLimitUnknown, mutual } = finding;
       const whom = lostFollowers(names, followers, hosts, "that follower");
       if (isLimitUnknown)
         return advice`Check in the log of ${whom} whether synchronization had finished. If it had not, raise ${setting("initLimit")}. Otherwise, check for long pauses (GC, a stopped process), a slow disk or network problems.`;
       if (loading)
-        return advice`Raise ${setting("initLimit")} in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk.\nBeginning with ${names.of(sids[0])}, ${restartInTurn()}.`;
+        return advice`Raise ${setting("initLimit")} in zoo.cfg on all servers. Synchronization takes longer with a large snapshot, a slow network or a slow disk.\n${restartWithNewLimit(findStuckFollowers(finding, known), names)}`;
       if (mutual)
         return advice`Check the network that connects ${names.leader(sids[0])} to ${whom}, in both directions. Look for packet loss, and for a firewall or VPN that drops connections. You can also raise ${setting("syncLimit")}.`;
       return followers.length + hosts.length > 1

@@ -6,7 +6,8 @@ import { chooseFollowFix } from "../../messages/connection-fix.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
 import { reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
 import { joinWithNewFolders, repairData, restart } from "../../messages/procedures.zh-CN.ts";
-import { findNewestData } from "../../messages/steps.zh-CN.ts";
+import { findStuckFollowers } from "../../messages/restart-fix.ts";
+import { askMode, findNewestData } from "../../messages/steps.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { FollowCause } from "../../model/finding-types/replication.ts";
 
@@ -94,6 +95,12 @@ function cannotFollowFix(finding: FindingOf<"cannot-follow">, names: Names, { ma
   }
 }
 
+function restartWithNewLimit(stuck: readonly number[], names: Names): Advice {
+  if (stuck.length === 0) return "逐台重启各服务器。";
+  const whom = padAfterChinese(names.of(stuck));
+  return advice`逐台重启正在提供服务的服务器，Leader 放在最后。每重启一台，都等这些服务器全部恢复服务（${askMode}），但不要等待${whom}。\n然后重启${whom}。`;
+}
+
 export const messages = {
   "cannot-commit": {
     what: ({ sids }, names) =>
@@ -141,12 +148,13 @@ export const messages = {
         : `${names.leader(sids[0])} 在 syncLimit 个 tick 内没有收到${whom}${late ? "对写入的确认" : "的消息"}。`;
     },
     effect: () => "被断开的跟随者必须重新连接并同步。",
-    fix: ({ sids, followers, hosts, loading, isLimitUnknown, mutual }, names) => {
+    fix: (finding, names, known) => {
+      const { sids, followers, hosts, loading, isLimitUnknown, mutual } = finding;
       const whom = lostFollowers(names, followers, hosts, "该跟随者");
       if (isLimitUnknown)
         return advice`查看${whom}的日志，确认当时是否已经同步完。如果没有，调大 ${setting("initLimit")}；否则检查有没有长时间停顿（GC、进程被暂停）、慢磁盘或网络故障。`;
       if (loading)
-        return advice`在所有服务器的 zoo.cfg 中调大 ${setting("initLimit")}：数据很多、网络或磁盘较慢时，同步需要更长时间。\n先重启${padAfterChinese(names.of(sids[0]))}，再逐台重启其他服务器。`;
+        return advice`在所有服务器的 zoo.cfg 中调大 ${setting("initLimit")}：数据很多、网络或磁盘较慢时，同步需要更长时间。\n${restartWithNewLimit(findStuckFollowers(finding, known), names)}`;
       if (mutual)
         return advice`检查${padWithinChinese(names.of(sids[0]))}与${whom}之间的网络：有没有丢包，防火墙或 VPN 会不会断开连接；或调大 ${setting("syncLimit")}。`;
       return followers.length + hosts.length > 1
