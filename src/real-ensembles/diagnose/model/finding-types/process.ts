@@ -36,6 +36,8 @@ export type ProcessDetail =
       readonly reason: string | null;
       /** Whether only a thread died, in which case the process may still be running. */
       readonly thread: boolean;
+      /** Present if the thread died each time as its server lost the leader. */
+      readonly lostLeader?: true;
       readonly flaw: ExitCause | null;
     }
   /** The JVM ran out of memory. `reason` is its message, such as "Java heap space". */

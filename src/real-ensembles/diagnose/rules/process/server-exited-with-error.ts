@@ -40,7 +40,9 @@ function findEndings(finding: FindingOf<"ended">): Ending[] {
   const endings = endingsOfCrash(finding);
   if (!finding.thread) return endings;
   const isRequestThread = finding.said?.startsWith("Severe unrecoverable error");
-  if (isRequestThread && finding.count < minExits) endings.unshift("rejoin");
+  // A side effect returns with every loss of the leader, so its repeats are no crash loop.
+  const isLoop = finding.count >= minExits && !finding.lostLeader;
+  if (isRequestThread && !isLoop) endings.unshift("rejoin");
   return [...endings, "silence"];
 }
 
