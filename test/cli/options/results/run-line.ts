@@ -23,7 +23,7 @@ import {
 } from "../../../real-ensembles/status/recorded-servers.ts";
 import { argumentsOf, fakeIo, run } from "../../fake-io.ts";
 
-const recordings = ["article-8-8-8-7-7", "follower-restarts"];
+const recordings = ["article-8-8-8-7-7", "ensemble-restarts", "follower-restarts"];
 
 function readRecording(name: string): [string, string][] {
   const folder = join(logsFolder, name);

@@ -68,7 +68,10 @@ async function exitCodeOf(name: string, change: LineSelector, only: number | und
     const left = change(lines);
     if (left.length > 0) files[file] = `${left.join("\n")}\n`;
   }
-  return Object.keys(files).length === 0 ? 4 : (await run(["diagnose", ...Object.keys(files)], { files })).code;
+  // The script of this recording restarts S1 four times, which rightly looks like a crash loop.
+  const ignored = name === "lagging-follower" ? ["--ignore", "stopped-outside"] : [];
+  const args = ["diagnose", ...Object.keys(files), ...ignored];
+  return Object.keys(files).length === 0 ? 4 : (await run(args, { files })).code;
 }
 
 const arbitraryLogIndex = fc.option(fc.nat(8), { nil: undefined });

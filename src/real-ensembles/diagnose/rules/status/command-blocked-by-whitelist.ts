@@ -2,7 +2,7 @@ import { sortUnique } from "../../../../core/lists.ts";
 import { findingFromResponses, responsesInMode } from "../../analysis/status-responses.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { findCommonSetup } from "../../evidence/containers.ts";
-import { isRepeatedlyStopped } from "../../evidence/server-log/process-tracker.ts";
+import { suggestsProbe } from "../../evidence/server-log/process-tracker.ts";
 import { idsOnHost } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles, findingFromLogs } from "../../facts/facts.ts";
 import { determineLeadership } from "../../facts/leadership.ts";
@@ -65,7 +65,7 @@ function findRefusalsInLogs(facts: Facts): FindingOf<"command-blocked">[] {
   const sids = new Set(blocked.map(({ sid }) => sid));
   const isStopped =
     kills.some(({ by, sid }) => by === "probe" && (sid === undefined || sids.has(sid))) ||
-    listOwnLives(facts).some((one) => sids.has(one.sid) && isRepeatedlyStopped(one));
+    listOwnLives(facts).some((one) => sids.has(one.sid) && one.series.some(suggestsProbe));
   const probed = isStopped && commands.some((command) => probeCommands.has(command));
   return [
     findingFromLogs(severityOf(probed, facts), [...sids], blocked, {

@@ -1,0 +1,75 @@
+import { describe, expect, test } from "vitest";
+import { follows, leads, rejoins, starts } from "../../support/ensemble-logs.ts";
+import type { LogEntry } from "../../support/log-builder.ts";
+import { works } from "../../support/long-logs.ts";
+import { logsOf } from "../../support/small-ensembles.ts";
+import { diagnoseFiles } from "../../support/test-rule.ts";
+
+const day = 40_000;
+const restarts = (sid: number, ...times: number[]) => times.flatMap((at) => [starts(at, sid), ...rejoins(at, sid, 3)]);
+const follower = (sid: number, ...times: number[]) => [
+  starts(0, sid),
+  ...follows(0, sid, 3),
+  ...restarts(sid, ...times),
+];
+const leaderUntil = (end: number) => [starts(0, 3), ...leads(0, 3), works(end)];
+
+async function seriesIn(logs: Record<number, LogEntry[]>): Promise<string[]> {
+  const { findings } = await diagnoseFiles(logsOf(logs));
+  return findings.flatMap((one) =>
+    one.kind === "stopped-outside" ? `${one.past ? "resolved" : one.severity} S${one.sids}: ${one.starts} starts` : [],
+  );
+}
+
+describe("three quick restarts of one server", () => {
+  const loop = follower(1, 10, 20, 30);
+
+  test("are an error if another server ran through them", async () => {
+    expect(await seriesIn({ 1: loop, 3: leaderUntil(35) })).toEqual(["error S1: 4 starts"]);
+  });
+
+  test("count even if the first process began long before", async () => {
+    const logs = { 1: follower(1, day, day + 10, day + 20), 3: leaderUntil(day + 25) };
+    expect(await seriesIn(logs)).toEqual(["error S1: 3 starts"]);
+  });
+
+  test("are resolved once the server has stayed up for three of their intervals", async () => {
+    expect(await seriesIn({ 1: loop, 3: leaderUntil(55) })).toEqual(["error S1: 4 starts"]);
+    expect(await seriesIn({ 1: [...loop, works(65)], 3: leaderUntil(65) })).toEqual(["resolved S1: 4 starts"]);
+  });
+
+  test.each<[string, Record<number, LogEntry[]>]>([
+    ["there is no other log", {}],
+    ["the other log ends before the last restart", { 3: leaderUntil(25) }],
+    ["the other log begins after the first restart", { 2: [...rejoins(15, 2, 3), works(35)] }],
+    ["the other server was restarted meanwhile", { 2: [...follower(2, 25), works(35)] }],
+    ["the other log has only warnings", { 3: [5, 35].map((at) => [at, "Unable to read additional data from client"]) }],
+  ])("are a note if %s", async (_, others) => {
+    expect(await seriesIn({ 1: loop, ...others })).toEqual(["note S1: 4 starts"]);
+  });
+});
+
+test("two restarts are no series", async () => {
+  expect(await seriesIn({ 1: follower(1, 10, 20), 3: leaderUntil(25) })).toEqual([]);
+  expect(await seriesIn({ 1: follower(1, day, day + 10), 3: leaderUntil(day + 15) })).toEqual([]);
+});
+
+test.each([3, 4, 8])("%i quick rolling restarts share one note", async (count) => {
+  const rounds = Array.from({ length: count }, (_, round) => 5 + 12 * round);
+  const logOf = (sid: number) => [...follower(sid, ...rounds.map((at) => at + 4 * sid)), works(12 * count + 20)];
+  expect(await seriesIn({ 1: logOf(1), 2: logOf(2) })).toEqual([`note S1,2: ${2 * (count + 1)} starts`]);
+});
+
+test("an old series of another server is told apart from today's", async () => {
+  const logs = {
+    1: follower(1, day, day + 10, day + 20),
+    2: [...follower(2, 10, 20, 30), works(day + 25)],
+    3: leaderUntil(day + 25),
+  };
+  expect(await seriesIn(logs)).toEqual(["error S1: 3 starts", "resolved S2: 4 starts"]);
+});
+
+test("a later note does not replace an earlier loop", async () => {
+  const log = follower(1, 60, 120, 180, day, day + 5, day + 10);
+  expect(await seriesIn({ 1: log })).toEqual(["resolved S1: 4 starts", "note S1: 3 starts"]);
+});
