@@ -108,6 +108,31 @@ test.each([
 });
 
 test.each([
+  "--servers 5 --leader 5 --partition 1,2,3 4,5",
+  "--servers 5 --leader 5 --partition S1,S2 S3",
+  "--servers 5 --leader 5 --partition 1 2,3",
+  "--servers 5 --leader 5 --partition 4,5",
+  "--servers 3 9,8,6",
+  "--zxid 9,8,9 1",
+])("%s gives the same answer if PowerShell turns its commas into spaces", async (flags) => {
+  const typed = ["simulate", ...flags.split(" ")];
+  const passed = typed.map((word) => word.replaceAll(",", " "));
+  expect(await run(passed)).toEqual(await run(typed));
+});
+
+test.each([
+  ["1-3 4-5", true],
+  ["1+2+3 4+5", true],
+  ["1 2 3 4 5", true],
+  ["1-3/4-5", false],
+  // PowerShell passes `1-2,4-5` in this form, and S3 is the other side.
+  ["1-2 4-5", false],
+])("the partition %j gets a note if it separates no servers: %s", async (sides, hasNote) => {
+  const { code, err } = await run(["simulate", "--servers", "5", "--leader", "5", "--partition", sides]);
+  expect([code, err.includes("all servers on one side")]).toEqual([0, hasNote]);
+});
+
+test.each([
   ["simulate --kil 3", 'unknown option "--kil"'],
   ["runn", 'unknown command "runn"'],
   ["compare -n 3", "--servers 3, --runs 3?"],
