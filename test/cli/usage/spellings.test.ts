@@ -148,6 +148,8 @@ test.each([
   ["simulate --servers 5 9,8,6", "found 9,8,6 without an option after --servers 5"],
   ["simulate --servers 3,1,2 --zxid 1=9,2=8,3=7", 'expected the zxid of S3, as in 3=8, found "1=9"'],
   ["simulate plain.csv --zxid 1=9", "expected the zxid of S2, as in 2=8, found nothing"],
+  ["simulate -n 2 --zxid 1=9,2=8,3=7", "3 values for 2 servers"],
+  ["simulate -- --partition=1", 'no scenario or file "--partition=1"'],
   ["simulate --zxid 1=9,8", 'expected the zxid of S2, as in 2=8, found "8"'],
 ])("%s stays refused", async (line, reason) => {
   expect(await errorsOf(line)).toEqual([expect.stringContaining(reason)]);

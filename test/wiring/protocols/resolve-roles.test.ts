@@ -242,6 +242,7 @@ describe("a command that runs the scenario again", () => {
     ["--servers 5 --fail leader --why-not 4", false],
     ["--servers 5 --fail leader --why-not 4 --json", false],
     ["--servers 5 --fail leader --why-not 2", true],
+    ["--servers 3 --fail leader --why-not 1 --format html", true],
     ["--servers 5 --fail leader --what-if 1.down", false],
     // S4 leads at the end of both runs, but here it leads from the start, so a follower crashes.
     ["--servers 5 --fail leader --what-if 4.zxid=9", true],
