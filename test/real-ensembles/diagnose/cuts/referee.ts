@@ -58,6 +58,9 @@ const faults: Readonly<Record<string, readonly Kind[]>> = {
 /** Notes that starting, killing and reconfiguring servers can give. */
 const routineNotes: readonly Kind[] = ["server-down", "stopped-outside", "no-vote", "harmless", "other-times"];
 
+/** A script restarts S1 again and again, which looks like a crash loop. Nothing else is wrong. */
+const restartLoops: ReadonlySet<string> = new Set(["follower-restarts", "lagging-follower"]);
+
 /** In these recordings, the number in the name of a log is not always the id of its server. */
 const mixedIds: ReadonlySet<string> = new Set(["duplicate-myid", "started-twice", "swapped-ids"]);
 
@@ -85,6 +88,7 @@ export function findFalseClaims(diagnosis: Diagnosis, recording: Recording, endM
 }
 
 function checkKind({ kind, severity, sids }: Finding, recording: Recording): string[] {
+  if (kind === "stopped-outside" && restartLoops.has(recording.name) && sids.join() === "1") return [];
   const allowed = faults[recording.name] ?? (severity === "warning" ? peerDown : []);
   return allowed.includes(kind) || (severity === "note" && routineNotes.includes(kind))
     ? []

@@ -25,7 +25,7 @@ const recordings = [
 /** With the id in every line, only in the names of some threads, and only in a few messages. */
 const layoutNames = ["Apache's", "Apache's of 3.8, the id empty", "Strimzi's", "Confluent's"];
 
-test.each(recordings)("%s has no error in one file, in any layout", async (recording) => {
+test.each(recordings)("%s has no false error in one file, in any layout", async (recording) => {
   const logs = Object.entries(readLogs(`fixtures/${recording}`)).map(([file, text]) => ({
     sid: String(serverOf(file)),
     lines: parseRecordedLog(text),
@@ -33,9 +33,8 @@ test.each(recordings)("%s has no error in one file, in any layout", async (recor
   for (const [name, layout] of Object.entries(layouts).filter(([one]) => layoutNames.includes(one))) {
     const { findings, looked } = await diagnoseFiles({ "server.log": interleaveLogs(logs, layout, () => "") });
     expect(looked.servers, name).toHaveLength(logs.length);
-    expect(
-      findings.filter(({ severity }) => severity === "error"),
-      name,
-    ).toEqual([]);
+    const errors = findings.filter(({ severity }) => severity === "error").map(({ kind, sids }) => `${kind} S${sids}`);
+    const trueErrors = recording.endsWith("crash-loop") ? ["stopped-outside S2"] : [];
+    expect(trueErrors, name).toEqual(expect.arrayContaining(errors));
   }
 });
