@@ -6,7 +6,7 @@ import { maxQuestions } from "../src/cli/commands/quiz.ts";
 import { maxResponseBytes } from "../src/cli/node/network.ts";
 import { maxRuns as maxTrials } from "../src/core/explain/what-if/rerun.ts";
 import { maxTasks } from "../src/core/formats/containers/compose-project.ts";
-import { maxLoopItems } from "../src/core/formats/shell-commands.ts";
+import { maxLoopItems } from "../src/core/formats/shell-loops.ts";
 import { maxAliases } from "../src/core/formats/yaml.ts";
 import { maxWrittenServers } from "../src/core/importers/aliases/server-shorthand.ts";
 import { maxServerListLength } from "../src/core/importers/lists/server-list.ts";

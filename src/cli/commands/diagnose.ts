@@ -80,6 +80,8 @@ const heldKinds: ReadonlySet<LogWarning["kind"]> = new Set([
   "no-time",
   "patch",
   "samples",
+  "separate-script",
+  "unread-script",
   "unknown-notification",
 ]);
 

@@ -32,6 +32,8 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "skipped-named",
   "examples",
   "samples",
+  "separate-script",
+  "unread-script",
   "patch",
   "partly-searched",
   "long-loop",
@@ -92,8 +94,12 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "skipped-named": () => "this file was skipped, because it does not look like input for this command",
   examples: () =>
     "the logs and command output in this page were skipped, because they may be examples. To read them, name the page",
+  "separate-script": () =>
+    "this script was checked on its own and only for errors, because it may be an alternative to the other input. To check it in full, name it",
+  "unread-script": () =>
+    "this script was checked only in part, because it is unknown what this docker run command starts. For the reason, name the script",
   patch: () =>
-    "this Kustomize patch was skipped, because it is only a part of a manifest. To check the patched manifest, pass the output of kustomize build instead",
+    "this Kustomize patch is only a part of a manifest, so at most its server list was checked. To check the patched manifest, pass the output of kustomize build instead",
   samples: () =>
     "the configuration in this page was not compared with other files, because it may be an example. To compare it, name the page",
   "older-config": (count) =>

@@ -237,6 +237,8 @@ export interface LogWarning {
     | "skipped-named"
     | "examples"
     | "samples"
+    | "separate-script"
+    | "unread-script"
     | "patch"
     | "guessed"
     | "no-time"

@@ -7,6 +7,7 @@ import { hasErrorLine } from "../evidence/pasted-text/embedded-files.ts";
 
 const yamlName = /\.ya?ml$/i;
 const configName = /\.(?:cfg|properties|dynamic)\b/i;
+const signOfSetting = /\b(?:server\.\d|tickTime|initLimit|syncLimit|clientPort|dataDir)/;
 /** A client's Compose file mentions ZooKeeper too, but only in variables and in `depends_on`. */
 const signsOfServerInCompose = [
   /\b(?:image|build|context|dockerfile|file|service)"?:[ "']*[^\s,]{0,200}(?:zoo|\bzk)/i,
@@ -21,7 +22,9 @@ export function mayShowProblem(file: string, head: string): boolean {
   // An application may log a client's error without the name ZooKeeper.
   if (/\bKeeper(?:ErrorCode|Exception)\b/.test(head)) return true;
   const showsZooKeeper = signOfZooKeeper.test(name) || signOfZooKeeper.test(head) || isServerLog(head);
-  if (isLogName(name) || isStatusResponseName(name) || configName.test(name)) return showsZooKeeper;
+  // Another program's configuration may only mention ZooKeeper.
+  const mayBeConfig = configName.test(name) && (signOfZooKeeper.test(name) || signOfSetting.test(head));
+  if (isLogName(name) || isStatusResponseName(name) || mayBeConfig) return showsZooKeeper;
   // Any document of the project may mention ZooKeeper.
   return hasClientLines(head) || (showsZooKeeper && (looksLikeLog(head) || hasErrorLine(head)));
 }

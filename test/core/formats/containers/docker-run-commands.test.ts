@@ -1,9 +1,9 @@
 import { expect, test } from "vitest";
-import { parseDockerRunCommands } from "../../../../src/core/formats/containers/docker-commands.ts";
+import { readRunCommands } from "../../../../src/core/formats/containers/docker-commands.ts";
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181";
 
-const parsePasted = (text: string) => parseDockerRunCommands({ text, isScript: false });
+const parsePasted = (text: string) => readRunCommands({ text, isScript: false }).containers;
 
 const parseAndSummarize = (text: string) =>
   parsePasted(text).map(({ name, myid, version, settings }) => ({

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { parseDockerRunCommands } from "../../../../src/core/formats/containers/docker-commands.ts";
+import { readRunCommands } from "../../../../src/core/formats/containers/docker-commands.ts";
 import { parseKubernetesObjects } from "../../../../src/core/formats/containers/kubernetes.ts";
 import { readManifests } from "../../../../src/core/formats/containers/kubernetes-workloads.ts";
 import { containerOf, findCommonSetup } from "../../../../src/real-ensembles/diagnose/evidence/containers.ts";
@@ -107,7 +107,7 @@ test.each([
 
 function containersOf(text: string, change = {}) {
   const source = new SourceText({ file: "run.sh", text });
-  return parseDockerRunCommands({ text, isScript: false }).map((server) =>
+  return readRunCommands({ text, isScript: false }).containers.map((server) =>
     containerOf({ ...server, ...change }, source, "run.sh"),
   );
 }

@@ -1,6 +1,6 @@
 /** Parses a shell loop and its output, such as `for h in zk1 zk2; do ssh $h zkServer.sh status; done`. */
 
-import { expandLoopItems } from "../../../../core/formats/shell-commands.ts";
+import { expandLoopItems } from "../../../../core/formats/shell-loops.ts";
 import { parsePromptCommand } from "../../../../core/text/detect-shell-prompt.ts";
 import { commandTarget } from "./document.ts";
 
