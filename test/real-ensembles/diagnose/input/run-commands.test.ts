@@ -63,6 +63,7 @@ test.each([
 
 test.each([
   ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg", false],
+  ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,destination=/conf/zoo.cfg", false],
   ["/srv/zk:/conf:ro", "type=bind,target=/conf,source=/srv/zk,readonly", false],
   ["settings:/conf", "source=settings,destination=/conf", true],
   ["/srv/zoo.cfg:/backup/old", "type=bind,src=/srv/zoo.cfg,dst=/backup/old", true],

@@ -24,6 +24,7 @@ describe("an inconclusive report", () => {
     [["a:2888:3888", "b:2888:3888", "c:2888:3888"], "a:2182 b:2182 c:2182"],
     [["a:2888:3888;2182", "a:2889:3889;2183", "a:2890:3890;2184"], "a:2182 a:2183 a:2184"],
     [["a:2888:3888", "a:2889:3889", "a:2890:3890"], "HOST1:2181 HOST2:2181 HOST3:2181"],
+    [["a:2888:3888;2182", "b:2888:3888;2183", "c:2888:3888"], "HOST1:2181 HOST2:2181 HOST3:2181"],
     [["0.0.0.0:2888:3888", "b:2888:3888", "c:2888:3888"], "HOST1:2181 HOST2:2181 HOST3:2181"],
   ])("for the servers %j, asks %s", async (servers, expected) => {
     expect(statusOf(await diagnose({ ...follower, "zoo.cfg": configOf(...servers) }))).toBe(expected);
