@@ -82,6 +82,17 @@ describe("a stop", () => {
     expect(text).toContain("3 min 15 s. Cause: S1 could not copy the leader's data within initLimit.");
     expect(text).toMatch(/Fix: .*initLimit/);
     expect(text).toContain("for why S2 and S3 stopped.");
+    // S3 dropped S1 eight times, and then S2 dropped S1 four times.
+    expect(text).toContain("Warning [follower-silent], 12 times from 19:23:17 to 19:25:34");
+  });
+
+  test.each([
+    ["busy/leader-isolated", "S1"],
+    ["incidents/2012-blocked-election-port", "S3"],
+  ])("keeps its advice if the other servers could not reach each other meanwhile: %s", async (folder, server) => {
+    const { text } = await report(readLogs(`fixtures/${folder}`));
+    expect(text).toContain("probably did not reach each other");
+    expect(text).toContain(`Check systemd, Kubernetes or the kernel's log for why ${server} stopped.`);
   });
 });
 
