@@ -3,6 +3,7 @@ import { run } from "../../../cli/fake-io.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { broken, follows, leads, looks, rejoins, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
+import { readSpecialLogs } from "../support/special-logs.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
 const onlyPart = "The stop explains only a part of this time.";
@@ -69,6 +70,17 @@ describe("a stop", () => {
     const { text } = await report(afterStop([...restarts(1900), [1990, "Notification time out: 60000 ms"]]));
     expect(text).toContain("Check systemd, Kubernetes or the kernel's log for why S1 stopped.");
     expect(text).not.toContain("Cause:");
+  });
+
+  test("is the cause if the server ran for a while, and is down again at the end", async () => {
+    const later: LogEntry[] = [...restarts(103), answer(1800, 2), [1801, "Exiting JVM with code 1"]];
+    const files = { ...afterStop([]), "zk1.log": logOf(1, starts(0, 1), ...follows(1, 1, 3), ...later) };
+    expect((await report(files)).text).toContain("Cause: S1 stopped.");
+  });
+
+  test("is not the cause of an outage in which a quorum ran, even if the server stays down", async () => {
+    const { incidents } = await diagnoseFiles(readSpecialLogs("two-full"));
+    expect(incidents).toMatchObject([{ kind: "outage", cause: null, outlastsStop: true }]);
   });
 
   test("is not blamed for the time in which a real server had a wrong list", async () => {
@@ -139,6 +151,18 @@ describe("a link that works again", () => {
     const calls = [...refusals(1, 101, 130, 160), notificationEntry(175, 1)];
     const files = afterStop([...restarts(103), ...rejoins(175, 1, 3)], calls);
     expect(await listLinks(files)).toMatchObject([{ past: true, sids: [3], peers: [1] }]);
+  });
+
+  test("is told if a host name could not be resolved", async () => {
+    const withUnknownHost = (entry: LogEntry): LogEntry =>
+      entry[1].startsWith("Cannot open channel") ? [entry[0], entry[1], "java.net.UnknownHostException: zk3"] : entry;
+    const { text } = await report(afterStop(blockedFrom(103).map(withUnknownHost)));
+    expect(text).toContain("Resolved [unresolved]");
+  });
+
+  test("is not told as resolved if only a restart ended the failed attempts", async () => {
+    const files = afterStop([...restarts(103), ...refusals(3, 103, 128, 158), ...restarts(1995)]);
+    expect((await report(files)).text).not.toContain("Resolved");
   });
 
   test("is not told if the attempts failed only while the peer was down or had just started", async () => {
