@@ -29,3 +29,14 @@ test("the table's document has the quorum of groups only with a zoo.cfg", async 
     2,
   ]);
 });
+
+test("there is no leader if every server is down or has long been looking for one", async () => {
+  const files = Object.fromEntries(
+    [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => {
+      const log = readFileSync(`fixtures/logs/hierarchical/zookeeper-${sid}.log`, "utf8");
+      const timeout = `2026-11-22 17:05:45,000 [myid:${sid}] - INFO  [QuorumPeer[myid=${sid}]:FastLeaderElection@996] - Notification time out: 25600 ms\n`;
+      return [`zookeeper-${sid}.log`, [1, 2, 3, 5].includes(sid) ? log + timeout : log];
+    }),
+  );
+  expect(await print(["explain"], files)).toContain("There is no leader.");
+});
