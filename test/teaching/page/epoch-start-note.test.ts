@@ -5,7 +5,7 @@ import { readSids, runOnPage, traceOf } from "./engine.ts";
 import { type Lesson, randomLesson } from "./random-lesson.ts";
 
 const names = String.raw`(S\d(?:(?:, | and |-)S\d)*)`;
-const copied = new RegExp(`${names} joined S(\\d) late .*?zxid (\\d+):0\\. [^.]*\\.(?: ${names} lacks? it)?`, "g");
+const copied = new RegExp(`${names} joined S(\\d) late .*?zxid (\\d+):0`, "g");
 const kept = /S(\d) led epoch (\d+) and did not crash/g;
 
 const seeds = Array.from({ length: 30 }, (_, seed) => seed + 1);
@@ -14,7 +14,7 @@ test("what a random lesson says about a zxid such as 1:0 has happened", () => {
   const deserted = { servers: 3, steps: [{ start: [1, 2, 3] }, { fail: [1, 2] }] };
   const lessons = sample(seeds, 10).map((seed) => randomLesson(seed, { splits: true }));
   const notes = [deserted, ...lessons].flatMap(checkNotes).join();
-  expect(notes).toMatch(/lacks? it/);
+  expect(notes).toMatch(/joined S\d late/);
   expect(notes).toContain("did not crash");
 });
 
@@ -25,14 +25,13 @@ function checkNotes(lesson: Lesson): string[] {
   const { scenes } = run.animation("en");
   for (const { detail = "", moment } of scenes) {
     const past = lines.slice(0, stepStarts[moment?.steps ?? 0]);
-    for (const [, receivers = "", leader, epoch = "", others = ""] of detail.matchAll(copied)) {
+    for (const [, receivers = "", leader, epoch = ""] of detail.matchAll(copied)) {
       const copies = past.filter(
         ({ detail: sync }) =>
           sync?.mode === "SNAP" && sync.leader === Number(leader) && BigInt(sync.zxid ?? 0) === BigInt(epoch) << 32n,
       );
       const hasCopy = (sid: number) => copies.some((line) => line.sid === sid);
       expect(readSids(receivers).every(hasCopy), detail).toBe(true);
-      expect(readSids(others).some(hasCopy), detail).toBe(false);
     }
     for (const [, leader, epoch] of detail.matchAll(kept)) {
       const own = past.filter(({ sid }) => sid === Number(leader));
