@@ -37,29 +37,26 @@ export interface StartChange {
 /** Such as 9, 1:2 and 0x100000002, but not the 4 in S4. */
 const numberInText = /\b(?:0x[\da-f]+|\d+(?::\d+)?)\b/gi;
 
-const maxValues = 2;
-
-/**
- * The changes that a question in words may mean. It must name a server, and its zxid or epoch. Without a number in the
- * question, the value is one above those of all servers, or one below.
- */
-export function guessChanges(labelled: string, servers: readonly Server[], language: Language): StartChange[] {
-  const [sid] = findServers(labelled);
+/** The change that a question in words means. It must name a server, its zxid or epoch, and one value or direction. */
+export function guessChange(labelled: string, servers: readonly Server[], language: Language): StartChange | undefined {
+  const [sid, otherSid] = findServers(labelled);
   const server = servers.find((one) => one.sid === sid);
   const meanings = new Set(splitIntoWords(labelled, language).flatMap((word) => [...word.meanings]));
   const field = findField(meanings);
-  if (!server || !field) return [];
+  if (!server || !field) return undefined;
 
   const numbers = labelled.match(numberInText) ?? [];
   const isStatement = numbers.length > 0 && !isQuestion(labelled);
-  if (!hasCondition(labelled) && !isStatement) return [];
+  if (!hasCondition(labelled) && !isStatement) return undefined;
+  // A number may belong to the other server.
+  if (numbers.length > 0 && otherSid !== undefined) return undefined;
 
-  const given = numbers.map((text) => parseZxid(parseTypedZxid(text))).filter((value) => typeof value === "bigint");
+  const given = numbers.map((text) => parseZxid(parseTypedZxid(text)));
   const known = servers.map((one) => BigInt(one[field]));
-  const values = numbers.length > 0 ? given : listValuesBeyond(known, meanings);
+  const values = numbers.length > 0 ? given : [findValueBeyond(known, meanings)];
   // "Zxid 9 instead of 7" has the old value too.
-  const changed = values.filter((value) => value !== BigInt(server[field]));
-  return changed.slice(0, maxValues).map((value) => ({ sid: server.sid, field, value: shortZxid(value) }));
+  const value = values.find((one) => one !== BigInt(server[field]));
+  return typeof value === "bigint" ? { sid: server.sid, field, value: shortZxid(value) } : undefined;
 }
 
 function findField(meanings: ReadonlySet<string>): StartChange["field"] | undefined {
@@ -69,13 +66,12 @@ function findField(meanings: ReadonlySet<string>): StartChange["field"] | undefi
   return meanings.has("data") && (meanings.has("most") || meanings.has("least")) ? "zxid" : undefined;
 }
 
-/** Both directions, unless the question gives one. */
-function listValuesBeyond(known: readonly bigint[], meanings: ReadonlySet<string>): bigint[] {
+/** One above the values of all servers for "higher", and one below for "lower". */
+function findValueBeyond(known: readonly bigint[], meanings: ReadonlySet<string>): bigint | undefined {
+  if (meanings.has("most") === meanings.has("least")) return undefined;
   const sorted = known.toSorted(compareZxids);
+  if (meanings.has("most")) return (sorted.at(-1) ?? 0n) + 1n;
   const lowest = sorted[0] ?? 0n;
-  const above = (sorted.at(-1) ?? 0n) + 1n;
   // Nothing is just below 0 or 1:0.
-  const below = counterOf(lowest) === 0 ? 0n : lowest - 1n;
-  if (meanings.has("most") === meanings.has("least")) return [above, below];
-  return [meanings.has("most") ? above : below];
+  return counterOf(lowest) === 0 ? 0n : lowest - 1n;
 }

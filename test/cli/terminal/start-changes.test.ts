@@ -37,7 +37,9 @@ test.each([
 test.each([
   ["What if S1 had a higher epoch?", ["1.epoch=2"]],
   ["what if S2 had a lower zxid?", ["2.zxid=6"]],
-  ["what if S2 had another zxid?", ["2.zxid=9", "2.zxid=6"]],
+  ["what if S4 had newer data than S2?", ["4.zxid=9"]],
+  ["what if S4 had the same zxid as S2?", []],
+  ["what if S4 and S1 had zxids 9 and 10?", []],
   ["what if S4 had zxid 12 instead of 7?", ["4.zxid=12"]],
   ["give server 4 zxid 1:2", ["4.zxid=1:2"]],
   ["如果4号的数据最新呢", ["4.zxid=9"]],
