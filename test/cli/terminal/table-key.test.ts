@@ -128,6 +128,12 @@ test.each([
   expect(keyOn(picked)).toContain("A vote is (sid, zxid)");
 });
 
+test("in Chinese, the help offers a next step and the key, below the whole election", async () => {
+  const [, , help = ""] = await typeLines("simulate --play --lang zh-CN", ["99", "?"]);
+  expect(help).toMatch(/S3、S5 宕机.*5\. 如果 S5 现在启动.*6\. 表里的符号/s);
+  expectToFit(help);
+});
+
 test("a tick is the unit of time until the table has a check mark", async () => {
   const [, , answered] = await typeLines(coldStart, ["2", "what is a tick?"]);
   expect(answered).toContain("the length of one tick");
