@@ -85,6 +85,12 @@ test.each([
   );
 });
 
+test("a slide has no room for the sentence about a write", async () => {
+  const slide = (await print("simulate --servers 3 --start 3,2,1 --fail leader --format svg")).replace(/<[^>]*>/g, " ");
+  expect(slide).toContain("got zxid 1:0");
+  expect(slide).not.toContain("difference");
+});
+
 test("a run of only two steps still names the step", async () => {
   const text = await print("simulate --servers 5 --leader 5 --partition 1,2,3/4,5 --partition 1,3/2,4,5");
   expect(text).toContain("S2 got epoch 1 when it joined S3 in step 1.");
