@@ -12,9 +12,12 @@ export type CellMeaning =
   | { readonly kind: "zxid"; readonly zxid: bigint }
   | { readonly kind: "no-vote" };
 
-/** A part of the votes column. */
-export type CountSymbol = { readonly text: string } /** `S2: 3` */ & (
-  | { readonly kind: "count"; readonly sid: number; readonly unit: "votes" | "weight" | "groups" }
-  /** `1 each`, `rest 1 each`, `…`, `✔`, and the servers in `S1 S4 S5 ✔` */
-  | { readonly kind: "one-each" | "rest" | "cut" | "quorum" | "voters" }
-);
+/** A part of the votes column: `S2: 3`, `1 each`, `rest 1 each`, `…`, `✔`, or the servers in `S1 S4 S5 ✔`. */
+export type CountSymbol =
+  | {
+      readonly kind: "count";
+      readonly text: string;
+      readonly sid: number;
+      readonly unit: "votes" | "weight" | "groups";
+    }
+  | { readonly kind: "one-each" | "rest" | "cut" | "quorum" | "voters"; readonly text: string };
