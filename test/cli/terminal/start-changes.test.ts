@@ -55,6 +55,12 @@ test.each([
   expect(offered).toEqual(changes.map((change, index) => [String(index + 1), change]));
 });
 
+test("the zxid below 1:0 is 0", async () => {
+  const command = "simulate --servers 3 --zxid 1:0 --start 1+2+3 --play";
+  const [, , menu] = await typeLines(command, ["99", "what if S3 had a lower zxid?"]);
+  expect(menu).toContain('(runs "3.zxid=0")');
+});
+
 test("the change runs when it is picked", async () => {
   const [, , , picked] = await typeLines(`${restart} --lang zh-CN`, ["99", "如果1号的epoch更大呢", "1"]);
   const { out } = await run("explain five-server-restart --what-if 1.epoch=2 --lang zh-CN".split(" "));

@@ -134,6 +134,11 @@ test("in Chinese, the help offers a next step and the key, below the whole elect
   expectToFit(help);
 });
 
+test("where groups vote, the key says that a count is of groups", async () => {
+  const [, , answered] = await typeLines("simulate hierarchical-groups --play", ["99", "✔"]);
+  expect(keyOn(answered)).toMatch(/S(\d): \d groups? +the number of groups that vote for S\1/);
+});
+
 test("a tick is the unit of time until the table has a check mark", async () => {
   const [, , answered] = await typeLines(coldStart, ["2", "what is a tick?"]);
   expect(answered).toContain("the length of one tick");

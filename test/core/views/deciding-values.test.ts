@@ -85,6 +85,15 @@ test.each([
   );
 });
 
+test("a write is not said to remove the difference if it would miss a voter", async () => {
+  // The link is too slow for S2 to follow S5.
+  const network = { slow: [{ between: [2, 5], latency: 60_000 }] };
+  const steps = [...[5, 4, 3, 1, 2].map((sid) => ({ start: [sid] })), { fail: [5] }];
+  const { out } = await run(["simulate", "-"], { stdin: JSON.stringify({ servers: 5, network, steps }) });
+  expect(out).toContain("S1 got zxid 1:0");
+  expect(out).not.toContain("difference");
+});
+
 test("a slide has no room for the sentence about a write", async () => {
   const slide = (await print("simulate --servers 3 --start 3,2,1 --fail leader --format svg")).replace(/<[^>]*>/g, " ");
   expect(slide).toContain("got zxid 1:0");
