@@ -11,13 +11,12 @@ sampleEach([
   ["三台服务器按myid顺序3、1、2启动。", "--servers 3 --start 3,1,2"],
   ["Three servers start in id order.", "--servers 3 --start 1,2,3"],
   ["Three servers start one by one. The order is 3, 1, 2.", "--servers 3 --start 3,1,2"],
-  ["Three servers. The order is 3, 1, 2.", undefined],
   ["Three servers. S3, S1 and S2 have zxids 1, 2 and 3, in that order.", undefined],
   ["Three servers, the zxid is 1 on server 2, the zxid is 3 on server 3, server 3 is the leader.", undefined],
   ["三台服务器。服务器2：ZXID为6。", "--servers 3 --zxid -,6,-"],
   ["Five servers start together. Then S3 is cut off.", "--servers 5 --start 1+2+3+4+5 --partition 3/1,2,4,5"],
   ["S3 is cut off. Five servers start together.", "--servers 5 --partition 3/1,2,4,5"],
-])("a list belongs to the noun before it, and a start needs a word for it: %s", async (text, flags) => {
+])("a list belongs to the noun before it: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
 });
 

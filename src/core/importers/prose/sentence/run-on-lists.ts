@@ -14,7 +14,7 @@ interface Wording {
 /** @param next the index of the first token after the list that begins at the token `from` */
 export function runsOn({ words, isUnknown }: Wording, from: number, next: number): boolean {
   const commas = countCommas(words.slice(from, next));
-  if (commas === 0) return false;
+  if (commas === 0 || means(words[next], "instances")) return false;
   // The list has stopped at a name that comes again: "restart S2 and S3, S1 and S2 crash".
   if (words[next]?.kind === "and" && words[next + 1]?.kind === "name") return true;
 
@@ -38,6 +38,9 @@ export function hasOwnVerb(words: readonly Token[], next: number): boolean {
   const [word, following] = words.slice(next);
   // As in "start S1, S2 and S3 in epoch 1" and `停掉1号,2号后`.
   if (word?.text === "with" || means(word, "locates") || means(word, "backReferenceEnd")) return false;
+  // As in "start S1, S2 and S3 that have zxid 8".
+  if (word?.text === "that") return false;
+  if (means(word, "beforeVerb") && following?.kind === "down") return listRestOfClause(words, next + 2).length === 0;
   // As in "S2 will win" and "S2 then takes over".
   if (hasKind(word, ["whether", "joint"]) && following?.kind === "elected") return true;
 
@@ -48,7 +51,7 @@ export function hasOwnVerb(words: readonly Token[], next: number): boolean {
   return isPredicate(first) || first?.kind === "leader";
 }
 
-function listRestOfClause(words: readonly Token[], next: number): readonly Token[] {
+export function listRestOfClause(words: readonly Token[], next: number): readonly Token[] {
   const end = words.findIndex((word, at) => at >= next && isBoundary(word));
   return words.slice(next, end === -1 ? undefined : end);
 }

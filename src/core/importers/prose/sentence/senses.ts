@@ -13,9 +13,15 @@ const senses = {
   backReference: /^(?:after|once|when|since|because|if)$/,
   /** Ends such a clause: `宕机后`. */
   backReferenceEnd: /^(?:[之以]?后|时)$/,
+  /** Stands between a verb and its object: "stop the leader", `启动了1号`. */
+  beforeObject: /^(?:the|only|了)$/,
+  /** Stands between a subject and its verb: `4号随后宕机`. */
+  beforeVerb: /^(?:随后|接着|突然|又)$/,
   /** The other words of the kind "time" are versions. */
   duration: /\D$/,
   election: /election|选举/,
+  /** What runs a server, as in "the S1 and S2 containers". */
+  instances: /^(?:containers|processes|pods|services|daemons|jvms|vms)$/,
   join: /join|加入/,
   last: /^(?:last|最晚)$/,
   later: /^later$/,
