@@ -30,6 +30,8 @@ const senses = {
   locates: /^(?:on|at|in|for)$/,
   /** With two servers as its subject, it may mean that they lose each other. */
   mutual: /^(?:断开|失去)/,
+  /** Usually said of votes, but also in "S3 receives a signal" and `3号自己掉线了`. */
+  notOnlyVoting: /^(?:receives?|itself|themselves|收到|自己|更新)$/,
   oldLeader: /^(?:(?:old|former|previous) |ex-|[原旧前]).*(?:leader|master|primary|领导|主节点|主服务器|群首)/,
   /** It happens to each server of its subject. */
   oneSided: /被|断网|网线/,
