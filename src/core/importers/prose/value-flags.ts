@@ -1,5 +1,6 @@
 /** Turns the zxids or epochs that sentences give into the value of `--zxid` or `--epoch`. */
 import { unknownZxid } from "../../scenario/model/defaults.ts";
+import type { Data } from "../../scenario/model/description.ts";
 import { parseZxid, shortZxid } from "../../zxid.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 
@@ -44,6 +45,14 @@ export function formatListedZxids({ zxids }: ListedValues): string | undefined {
     else return undefined;
   }
   return texts.join(",");
+}
+
+/** Puts `-` back in the value of `--zxid`, for the servers that only got the highest zxid of the others. */
+export function showAssumedZxids(text: string | undefined, servers: readonly Data[]): string | undefined {
+  if (text === undefined || !servers.some(({ zxid }) => zxid === unknownZxid)) return text;
+  const values = text.split(",");
+  const bySid = servers.toSorted((a, b) => Number(a.sid) - Number(b.sid));
+  return bySid.map(({ zxid }, index) => (zxid === unknownZxid ? unknownZxid : (values[index] ?? text))).join(",");
 }
 
 /** Returns the values by sid. */
