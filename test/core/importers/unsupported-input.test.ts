@@ -5,6 +5,8 @@ import { problemsOf } from "../scenario/helpers.ts";
 const expected = '1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found';
 const formatProseError = (line: string) =>
   `1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "${line}"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
+const formatSizeError = (line: string) =>
+  `1:1: cannot tell from "${line}" how many servers there are; begin with a sentence such as: There are 5 servers. Or use flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
 
 const formatKraftError = (servers: string) =>
   `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
@@ -13,9 +15,9 @@ const formatKraftError = (servers: string) =>
 const unsupportedInputs: { [what: string]: readonly [text: string, problem: string] } = {
   "a sentence with full-width punctuation": [
     "天气很好，大家都在：谁当选？",
-    formatProseError("天气很好，大家都在：谁当选？"),
+    formatSizeError("天气很好，大家都在：谁当选？"),
   ],
-  "a letter": ["Dear all:\n  the leader is gone\nagain: and again: why?\n", formatProseError("Dear all:")],
+  "a letter": ["Dear all:\n  the weather is very fine\nagain: and again: why?\n", formatProseError("Dear all:")],
   "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with the fields "a", "b"`],
   "an object with many unrelated fields": [
     "a: 1\nb: 2\nc: 3\nd: 4\n",

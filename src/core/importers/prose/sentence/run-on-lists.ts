@@ -6,7 +6,7 @@ import { isBoundary, isPredicate } from "./clause.ts";
 import { means } from "./senses.ts";
 import { hasKind, type Token } from "./tokenize.ts";
 
-interface Wording {
+export interface Wording {
   readonly words: readonly Token[];
   readonly isUnknown: (word: Token) => boolean;
 }

@@ -1,0 +1,38 @@
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { problemsOf } from "../../scenario/helpers.ts";
+import { flagsOf } from "../helpers.ts";
+
+async function findBlamedWord(text: string): Promise<string | undefined> {
+  const [problem] = await problemsOf(text, "f");
+  expect(problem).toContain("is not understood");
+  return /reword it without "(.*?)"/.exec(problem ?? "")?.[1];
+}
+
+test.each([
+  ["3个节点，3号是leader，运维手动停掉3号。", "手动"],
+  ["3個節點，3號是leader，手動停掉3號。", "手動"],
+  ["Five servers, S3 leads. Sadly, S3 rarely crashes.", "rarely"],
+  ["Five servers, S3 leads. S3 crashes twice.", "twice"],
+  ["sid,name,zxid\n1,blue,8\n2,green,9\n3,yellow,9\nyellow is the leader. yellow rarely crashes.", "rarely"],
+])("a refusal names the word without which the text runs: %j", async (text, word) => {
+  expect(await findBlamedWord(text)).toBe(word);
+  expect(await flagsOf(text.replace(word, ""))).toMatch(/--fail 3$/);
+});
+
+test.each([
+  ["Five servers, S3 leads. S2 immediately Explodes.", "Explodes"],
+  ["3个节点，3号是leader，3号掉线。", "掉线"],
+  ["3个节点，3号是leader，3号突然内存溢出。", "内存溢出"],
+  ["sid,zxid\n1,8\n2,9\n3,9\nS3 is the leader. S3 explodes.", "explodes"],
+  // There is no S9, and "sadly" does no harm.
+  ["Five servers, S3 leads. Sadly, S9 crashes.", undefined],
+  ["Five servers, S3 leads. S3 crashes with password=hunter.", undefined],
+])("a refusal names an unknown verb as it was written, but no harmless word and no secret: %j", async (text, word) => {
+  expect(await findBlamedWord(text)).toBe(word);
+});
+
+test("the Chinese refusal names the word too", async () => {
+  const { err } = await run(["simulate", "3个节点，3号是leader，手动停掉3号。", "--lang", "zh"]);
+  expect(err).toMatch(/请换一种不含.{1,2}手动.{1,2}的说法/);
+});

@@ -1,0 +1,56 @@
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { flagsOf } from "../helpers.ts";
+
+const sizes = {
+  en: ["There are 5 servers", "A five-node cluster", "If there are five servers", "Five servers do not have data"],
+  zh: ["有5台服务器", "五节点集群", "如果有5台服务器", "5台服务器都没有历史数据", "以5台服务器为例"],
+};
+const starts = {
+  en: ["start in turn S1, S2 and S3", "S1, S2 and S3 start in turn", "the order is 1, 2, 3"],
+  zh: ["依次启动服务器1、服务器2、服务器3", "1号、2号、3号依次启动", "顺序是1、2、3"],
+};
+
+test.each([
+  ["en", [", ", ". "]],
+  ["zh", ["，", "。"]],
+] as const)("a stated size is the size that runs, whatever follows it: %s", async (language, marks) => {
+  const texts = sizes[language].flatMap((size) =>
+    marks.flatMap((mark) => starts[language].map((start) => size + mark + start)),
+  );
+  const readings = await Promise.all(texts.map(flagsOf));
+  for (const [index, flags] of readings.entries())
+    expect([undefined, "--servers 5 --start 1,2,3"], texts[index]).toContain(flags);
+  expect(readings.filter(Boolean).length).toBeGreaterThan(0.75 * texts.length);
+});
+
+test.each([
+  ["有5台服务器，依次启动服务器1、服务器2、服务器3，谁是leader？", "--servers 5 --start 1,2,3"],
+  ["S1, S2 and S3 start in turn. Which of the five servers leads?", "--servers 5 --start 1,2,3"],
+  ["五节点集群\nsid,zxid\n1,8\n2,9\n3,7", "--servers 5 --zxid 8,9,7,0,0 --start 1+2+3"],
+  ["3台服务器，依次启动1号、2号、3号、4号", undefined],
+  ["S1, S2 and S3 start in turn. Which of the two servers leads?", "--servers 3 --start 1,2,3"],
+  ["三台服务器。3号是leader，3号宕机。同一节点只投一票。", "--servers 3 --leader 3 --fail 3"],
+])("a count gives the size, unless it may count only some of the servers: %j", async (text, flags) => {
+  expect(await flagsOf(text)).toBe(flags);
+});
+
+test("a note quotes a larger count that may be only advice, unless the text states its size", async () => {
+  const stdin = "We need five servers. S1, S2 and S3 start in turn.";
+  expect((await run(["simulate", "-"], { stdin })).err).toContain(
+    'ignoring the number of servers in "We need five servers."; the text otherwise gives 3.',
+  );
+  expect((await run(["simulate", "-", "--lang", "zh"], { stdin })).err).toContain("按其余内容算作 3 台");
+  expect((await run(["simulate", "-"], { stdin: `There are 3 servers. ${stdin}` })).err).not.toContain("ignoring");
+});
+
+test.each([
+  "In a cluster of five, S5 is the leader. S5 fails, and then the new leader fails as well.",
+  "3号是leader，3号宕机",
+])("a text without a clear size is asked for one: %s", async (text) => {
+  const { code, err } = await run(["simulate", text]);
+  expect([code, err]).toEqual([
+    2,
+    expect.stringMatching(/^zk-elect: cannot tell from ".*" how many servers there are/),
+  ]);
+});
