@@ -30,6 +30,8 @@ test.each([
   ["五节点集群\nsid,zxid\n1,8\n2,9\n3,7", "--servers 5 --zxid 8,9,7,0,0 --start 1+2+3"],
   ["3台服务器，依次启动1号、2号、3号、4号", undefined],
   ["S1, S2 and S3 start in turn. Which of the two servers leads?", "--servers 3 --start 1,2,3"],
+  ["如果有4台服务器，半数以上就是3台。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
+  ["五台服务器，5号是leader。5号宕机。四节点重新选举，谁当选？", "--servers 5 --leader 5 --fail 5"],
   ["三台服务器。3号是leader，3号宕机。同一节点只投一票。", "--servers 3 --leader 3 --fail 3"],
 ])("a count gives the size, unless it may count only some of the servers: %j", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
