@@ -11,6 +11,7 @@ test.each([
     "五台服务器，5号是leader，网络分区为{1号}和{2号、3号、4号、5号}，2号和3号同时挂了",
     "--partition 1/2,3,4,5 --fail 2,3",
   ],
+  ["Five servers. S5 leads. The network splits into {1} and {2, 3, 4, 5}, S5 leads.", "--partition 1/2,3,4,5"],
   ["Five servers, S5 is the leader, the admin stops S3.", "--fail 3"],
 ])("a list after a verb ends where the next clause begins: %s", async (text, steps) => {
   expect(await flagsOf(text)).toBe(`--servers 5 --leader 5 ${steps}`);
