@@ -6,6 +6,7 @@ test.each([
   ["Five servers. S5 is the leader. Stop the S1, S2 containers.", "--fail 1,2"],
   ["Five servers. S5 is the leader. Kill S1, S2 and S3 processes.", "--fail 1,2,3"],
   ["五台服务器，5号是leader，停掉5号，4号随后宕机", "--fail 5 --fail 4"],
+  ["五台服务器，5号是leader，停掉5号，4号随后宕机。", "--fail 5 --fail 4"],
   ["五台服务器，5号是leader，停掉1号，2号随后重启", "--fail 1,2 --restart 1,2"],
   [
     "五台服务器，5号是leader，网络分区为{1号}和{2号、3号、4号、5号}，2号和3号同时挂了",

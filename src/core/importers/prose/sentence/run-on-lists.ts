@@ -40,7 +40,8 @@ export function hasOwnVerb(words: readonly Token[], next: number): boolean {
   if (word?.text === "with" || means(word, "locates") || means(word, "backReferenceEnd")) return false;
   // As in "start S1, S2 and S3 that have zxid 8".
   if (word?.text === "that") return false;
-  if (means(word, "beforeVerb") && following?.kind === "down") return listRestOfClause(words, next + 2).length === 0;
+  if (means(word, "beforeVerb") && following?.kind === "down")
+    return listRestOfClause(words, next + 2).every((token) => hasKind(token, ["sign", "fill"]));
   // As in "S2 will win" and "S2 then takes over".
   if (hasKind(word, ["whether", "joint"]) && following?.kind === "elected") return true;
 
