@@ -16,7 +16,7 @@ export { traceHeader } from "./core/simulation/trace-header.ts";
 export { encodeLine, encodeLine as encodeProtocolLine } from "./core/trace/format/encode-as-ndjson.ts";
 export type * from "./core/trace/format/events.ts";
 export type { AnyEvent, AnyResult, ProtocolEvent, ProtocolResult } from "./core/trace/format/protocol-events.ts";
-export type * from "./core/views/election-table/document-types.ts";
+export type * from "./core/views/election-table/outputs/document-types.ts";
 export { type CheckOptions, check } from "./library/check.ts";
 export { type CompareOptions, compare } from "./library/compare.ts";
 export {

@@ -17,7 +17,7 @@ import * as scenario from "../src/core/scenario/model/limits.ts";
 import { maxLength, maxReportedErrors } from "../src/core/scenario/model/limits.ts";
 import { inputsPerPair, inputsPerStep } from "../src/core/simulation/election-progress.ts";
 import { maxDepth } from "../src/core/text/limit-json-nesting.ts";
-import { maxCells } from "../src/core/views/election-table/document.ts";
+import { maxCells } from "../src/core/views/election-table/outputs/document.ts";
 import { maxEpoch, maxZxid } from "../src/core/zxid.ts";
 import { maxNameLength, maxPartitions } from "../src/other-systems/kafka-controller/options.ts";
 import { maxInputs, maxKeptWaitLines } from "../src/other-systems/protocol-runner/simulation-loop.ts";

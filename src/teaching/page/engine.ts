@@ -18,7 +18,7 @@ import { messages as traditionalAnimation } from "../../core/views/animation/mes
 };
 import { messages as simplifiedAnimation } from "../../core/views/animation/messages.zh-CN.ts";
 import { holdPicture } from "../../core/views/animation/scene.ts";
-import { describeDecidingValues } from "../../core/views/election-table/notes.ts";
+import { describeDecidingValues } from "../../core/views/election-table/notes/notes.ts";
 import { buildResizeAnimation } from "../../core/views/resize/animation.ts";
 import { messages as resize } from "../../core/views/resize/messages.en.ts";
 import { messages as traditionalResize } from "../../core/views/resize/messages.zh-CN.ts" with {

@@ -4,8 +4,8 @@
  */
 import type { ElectionTableRow } from "../../../src/core/render/election-table/table.ts";
 import type { Header, ResultEvent, ServerState, TraceEvent, Vote } from "../../../src/core/trace/format/events.ts";
-import type { FooterStatement, OutcomeStatement } from "../../../src/core/views/election-table/summary.ts";
-import type { VoteChangeReason } from "../../../src/core/views/election-table/vote-change-reasons.ts";
+import type { FooterStatement, OutcomeStatement } from "../../../src/core/views/election-table/notes/summary.ts";
+import type { VoteChangeReason } from "../../../src/core/views/election-table/notes/vote-change-reasons.ts";
 import { checkStepOutcomes, checkWrongTurn } from "./check-outcomes.ts";
 import { checkStuck, Moment } from "./check-reasons.ts";
 import { checkCount, checkJoins, checkLabel } from "./check-rows.ts";

@@ -5,14 +5,14 @@ import { symbolsFor } from "../../../src/core/render/style.ts";
 import { withoutDetours } from "../../../src/core/timeline/detours.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../src/core/trace/format/events.ts";
 import { TraceView, type ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
-import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
-import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
 import {
   findElectionStatements,
   findOutcomeStatement,
   findServiceStatements,
-} from "../../../src/core/views/election-table/summary.ts";
-import { findVoteChangeReasons } from "../../../src/core/views/election-table/vote-change-reasons.ts";
+} from "../../../src/core/views/election-table/notes/summary.ts";
+import { findVoteChangeReasons } from "../../../src/core/views/election-table/notes/vote-change-reasons.ts";
+import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
+import { findRowsOfAllSteps } from "../../../src/core/views/election-table/rows/build-rows.ts";
 import {
   type ElectionTableClaims,
   findFalseElectionTableClaims,

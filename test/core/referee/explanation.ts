@@ -16,7 +16,7 @@ import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
 import { buildElectionAnimation, planScenes } from "../../../src/core/views/animation/animation.ts";
 import { animationMessagesOf } from "../../../src/core/views/animation/print.ts";
 import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
-import { findSteps } from "../../../src/core/views/election-table/select-steps.ts";
+import { findSteps } from "../../../src/core/views/election-table/rows/select-steps.ts";
 import { renderShortExplanation } from "../../../src/core/views/explain-short/render.ts";
 import { checkAnswer, checkText } from "./check-answer.ts";
 import type { Caption } from "./check-captions.ts";

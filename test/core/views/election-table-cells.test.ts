@@ -4,19 +4,19 @@ import type { WriteStatement } from "../../../src/core/explain/short/statements.
 import { messages } from "../../../src/core/messages/election-table.en.ts";
 import { messages as chinese } from "../../../src/core/messages/election-table.zh-CN.ts";
 import { symbolsFor } from "../../../src/core/render/style.ts";
-import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
-import { type CellState, isSameCellState, isUnresponsive } from "../../../src/core/views/election-table/cells.ts";
-import { formatLogTime } from "../../../src/core/views/election-table/log-times.ts";
+import { describeRanges, listWrites, selectWriteNotes } from "../../../src/core/views/election-table/notes/writes.ts";
+import { findRowsOfAllSteps } from "../../../src/core/views/election-table/rows/build-rows.ts";
+import { type CellState, isSameCellState, isUnresponsive } from "../../../src/core/views/election-table/rows/cells.ts";
+import type { Row, RowCause, StepRows } from "../../../src/core/views/election-table/rows/row.ts";
+import { formatLogTime } from "../../../src/core/views/election-table/wording/log-times.ts";
 import {
   buildLegends,
   buildVoteDetailRows,
   describeOmittedEpochs,
-} from "../../../src/core/views/election-table/narrow-table.ts";
-import { renderCells } from "../../../src/core/views/election-table/render-cells.ts";
-import { buildElectionTable, type RowContext } from "../../../src/core/views/election-table/render-rows.ts";
-import type { Row, RowCause, StepRows } from "../../../src/core/views/election-table/row.ts";
-import { formatRowLabel } from "../../../src/core/views/election-table/row-labels.ts";
-import { describeRanges, listWrites, selectWriteNotes } from "../../../src/core/views/election-table/writes.ts";
+} from "../../../src/core/views/election-table/wording/narrow-table.ts";
+import { renderCells } from "../../../src/core/views/election-table/wording/render-cells.ts";
+import { buildElectionTable, type RowContext } from "../../../src/core/views/election-table/wording/render-rows.ts";
+import { formatRowLabel } from "../../../src/core/views/election-table/wording/row-labels.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
 import { at, voteFor } from "./statements.ts";
 

@@ -1,7 +1,7 @@
 /** Tests which steps a short table keeps if writes are lost. */
 import { expect, test } from "vitest";
-import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
-import { fitRows } from "../../../src/core/views/election-table/collapse-rows.ts";
+import { findRowsOfAllSteps } from "../../../src/core/views/election-table/rows/build-rows.ts";
+import { fitRows } from "../../../src/core/views/election-table/rows/collapse-rows.ts";
 import { simulateScenario, viewOfLines } from "../referee/runs.ts";
 
 const waits = Array.from({ length: 6 }, () => ({ wait: 1 }));

@@ -5,33 +5,37 @@ import { maxSlideRows } from "../../../src/core/render/election-table/collapse-r
 import { symbolsFor } from "../../../src/core/render/style.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { Vote } from "../../../src/core/trace/format/events.ts";
-import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
-import { renderFooter } from "../../../src/core/views/election-table/footer.ts";
+import { renderFooter } from "../../../src/core/views/election-table/notes/footer.ts";
 import {
   describeHex,
   describeQuorum,
   describeSubject,
   describeWait,
   renderLegend,
-} from "../../../src/core/views/election-table/header.ts";
-import { renderVoteDiagram } from "../../../src/core/views/election-table/mermaid.ts";
-import { describeNotes, describeSlideResult, describeStepNotes } from "../../../src/core/views/election-table/notes.ts";
-import { findOlderVotes } from "../../../src/core/views/election-table/older-votes.ts";
-import { findPassedOverServer } from "../../../src/core/views/election-table/passed-over.ts";
-import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
-import type { Row, StepRows, VoteChange } from "../../../src/core/views/election-table/row.ts";
-import { findSteps } from "../../../src/core/views/election-table/select-steps.ts";
-import { renderSlide } from "../../../src/core/views/election-table/slide.ts";
+} from "../../../src/core/views/election-table/notes/header.ts";
+import {
+  describeNotes,
+  describeSlideResult,
+  describeStepNotes,
+} from "../../../src/core/views/election-table/notes/notes.ts";
+import { findOlderVotes } from "../../../src/core/views/election-table/notes/older-votes.ts";
 import {
   findElectionStatements,
   findIdleCluster,
   findOutcomeStatement,
   findOverlaps,
   findServiceStatements,
-} from "../../../src/core/views/election-table/summary.ts";
-import { chooseSentenceNotation } from "../../../src/core/views/election-table/table-notation.ts";
-import { findVoteChangeReasons } from "../../../src/core/views/election-table/vote-change-reasons.ts";
-import { ZxidKey } from "../../../src/core/views/election-table/zxid-key.ts";
+} from "../../../src/core/views/election-table/notes/summary.ts";
+import { findVoteChangeReasons } from "../../../src/core/views/election-table/notes/vote-change-reasons.ts";
+import { ZxidKey } from "../../../src/core/views/election-table/notes/zxid-key.ts";
+import { renderVoteDiagram } from "../../../src/core/views/election-table/outputs/mermaid.ts";
+import { renderSlide } from "../../../src/core/views/election-table/outputs/slide.ts";
+import { renderElectionTable } from "../../../src/core/views/election-table/render.ts";
+import { findRowsOfAllSteps } from "../../../src/core/views/election-table/rows/build-rows.ts";
+import { findPassedOverServer } from "../../../src/core/views/election-table/rows/passed-over.ts";
+import type { Row, StepRows, VoteChange } from "../../../src/core/views/election-table/rows/row.ts";
+import { findSteps } from "../../../src/core/views/election-table/rows/select-steps.ts";
+import { chooseSentenceNotation } from "../../../src/core/views/election-table/wording/table-notation.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
 import { voteFor, votes } from "./statements.ts";
 

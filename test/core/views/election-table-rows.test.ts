@@ -1,12 +1,12 @@
 /** Tests which rows a trace leads to. Cases that stand together differ in one fact. */
 import { expect, test } from "vitest";
-import { findRowsOfAllSteps } from "../../../src/core/views/election-table/build-rows.ts";
-import { fitRows, splitFirstRounds } from "../../../src/core/views/election-table/collapse-rows.ts";
-import { addDataRows, showOrigins } from "../../../src/core/views/election-table/data-rows.ts";
-import { findElectedLeader, isJoinOnly } from "../../../src/core/views/election-table/elections.ts";
-import { isHiddenStep, isLabelOnly, type Row, separateVotes } from "../../../src/core/views/election-table/row.ts";
-import { findSteps, selectStep } from "../../../src/core/views/election-table/select-steps.ts";
-import { usesEpochStart } from "../../../src/core/views/election-table/shown-values.ts";
+import { findRowsOfAllSteps } from "../../../src/core/views/election-table/rows/build-rows.ts";
+import { fitRows, splitFirstRounds } from "../../../src/core/views/election-table/rows/collapse-rows.ts";
+import { addDataRows, showOrigins } from "../../../src/core/views/election-table/rows/data-rows.ts";
+import { findElectedLeader, isJoinOnly } from "../../../src/core/views/election-table/rows/elections.ts";
+import { isHiddenStep, isLabelOnly, type Row, separateVotes } from "../../../src/core/views/election-table/rows/row.ts";
+import { findSteps, selectStep } from "../../../src/core/views/election-table/rows/select-steps.ts";
+import { usesEpochStart } from "../../../src/core/views/election-table/rows/shown-values.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "./scripted-trace.ts";
 
 type Case<Expected> = [when: string, script: string, ensemble: Ensemble, expected: Expected];

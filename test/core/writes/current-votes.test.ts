@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { electionTableMessagesOf } from "../../../src/core/messages/translations.ts";
 import { parseStepLine } from "../../../src/core/scenario/flags/step-line.ts";
 import type { ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
-import { describeNewEpochStarts } from "../../../src/core/views/election-table/current-rows.ts";
+import { describeNewEpochStarts } from "../../../src/core/views/election-table/wording/current-rows.ts";
 import { currentVoteAt, doEpochsDifferAt } from "../../../src/core/writes/current-votes.ts";
 import { shortZxid } from "../../../src/core/zxid.ts";
 import { lessonRunner } from "../../../src/wiring/lessons.ts";

@@ -7,8 +7,8 @@ import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { ReceiveEvent, SendEvent, Vote, VoteEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import type { Range } from "../../trace/trace-view.ts";
-import { isUnresponsive } from "../election-table/cells.ts";
-import type { Row, VoteChange } from "../election-table/row.ts";
+import { isUnresponsive } from "../election-table/rows/cells.ts";
+import type { Row, VoteChange } from "../election-table/rows/row.ts";
 import { formatElectionTableVote } from "../notation.ts";
 import type { SceneContext } from "./scene.ts";
 

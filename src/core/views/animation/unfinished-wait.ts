@@ -3,7 +3,7 @@ import { isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { TallyEvent } from "../../trace/format/events.ts";
 import type { Occurrence } from "../../trace/leaderships.ts";
 import type { Range, ZooKeeperView } from "../../trace/trace-view.ts";
-import type { StepRows } from "../election-table/row.ts";
+import type { StepRows } from "../election-table/rows/row.ts";
 import { timingOf } from "../timing.ts";
 import { sceneSourceCode } from "./election-scenes.ts";
 import { buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";

@@ -4,7 +4,7 @@ import type { ZxidRange } from "../../trace/format/events.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { toZxidRange } from "../../writes/ledger.ts";
 import { ZxidSet } from "../../writes/zxid-set.ts";
-import type { Note } from "../election-table/notes.ts";
+import type { Note } from "../election-table/notes/notes.ts";
 import { type ChangeGroup, logChangesIn, type WriteChange } from "./write-changes.ts";
 
 /** The notes of the election table that explain a kind of change. */

@@ -6,7 +6,7 @@ import type { Language } from "../../messages/languages.ts";
 import { electionTableMessagesOf } from "../../messages/translations.ts";
 import { mergeRanges } from "../../writes/zxid-set.ts";
 import { epochOf, shortZxid } from "../../zxid.ts";
-import { describeRanges } from "../election-table/writes.ts";
+import { describeRanges } from "../election-table/notes/writes.ts";
 import { describeZxidRange, type ExplainContext, type ExplanationEntry, factsOfKind, toEntries } from "./context.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 

@@ -1,0 +1,68 @@
+/** The note that says why servers become LOOKING only "10 s later". The same delay for the same cause is explained once. */
+
+import { sidsOf, sortUnique } from "../../../lists.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import { timelineOf } from "../../../timeline/timeline.ts";
+import type { StateReason } from "../../../trace/format/events.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { timingOf } from "../../timing.ts";
+import type { LookingCause, StepRows } from "../rows/row.ts";
+import type { Note } from "./notes.ts";
+
+export function describeDelays(
+  steps: readonly StepRows[],
+  view: ZooKeeperView,
+  messages: ElectionTableMessages,
+): Note[] {
+  // The rows of real logs have a time of day, and not a delay.
+  if (view.trace.header.source === "log") return [];
+  const notes: Note[] = [];
+  const told = new Set<string>();
+  for (const { segment, rows } of steps) {
+    for (const { cause } of rows) {
+      // The label "S1 is ahead of the leader" has no time.
+      if (cause.kind !== "looking" || cause.ahead.length > 0) continue;
+      const reasons = describeReasons(cause, view, messages);
+      const delay = `${cause.afterMs} ${[...new Set(cause.events.map(({ reason }) => reason))].sort()}`;
+      if (reasons.length === 0 || told.has(delay)) continue;
+      told.add(delay);
+      const question = messages.delay.why(cause.afterMs);
+      notes.push({ step: segment.number, topic: "delay", question, text: messages.sentences([question, ...reasons]) });
+    }
+  }
+  return notes;
+}
+
+function describeReasons(cause: LookingCause, view: ZooKeeperView, { delay }: ElectionTableMessages): string[] {
+  const serversWith = (reason: StateReason) =>
+    sortUnique(sidsOf(cause.events.filter((event) => event.reason === reason)));
+  const timedOut = serversWith("leader-silent");
+  const deserted = serversWith("quorum-lost");
+  if (timedOut.length > 0) {
+    return [delay.timedOut(timedOut, findSilentLeader(cause, view)), ...deserted.map(delay.lostMajority)];
+  }
+
+  if (deserted.length > 0) {
+    const { syncLimit, tickTime } = timingOf(view);
+    // A leader first waits for silent followers, and then for its next check. The delay can have either part, or both.
+    if (cause.afterMs <= tickTime) return deserted.map((sid) => delay.checkedLate(sid, tickTime));
+    const timeoutMs = syncLimit * tickTime;
+    const sentences = deserted.map(delay.lostMajority);
+    if (cause.afterMs > timeoutMs) sentences.push(delay.checksEvery(tickTime));
+    return [...sentences, delay.waitsForFollowers(timeoutMs)];
+  }
+
+  // A follower notices a closed connection at once. So if its leader has not given up, it was the leader that waited.
+  const areAllDropped = cause.events.every(({ reason }) => reason === "leader-lost");
+  const dropped = serversWith("leader-lost");
+  return areAllDropped && dropped.length > 0 ? [delay.disconnected(dropped)] : [];
+}
+
+/** Undefined if the servers waited for different leaders. */
+function findSilentLeader({ events }: LookingCause, view: ZooKeeperView): number | undefined {
+  const timeouts = view
+    .ofType("state")
+    .filter(({ event }) => event.reason === "leader-silent" && events.includes(event));
+  const [leader, ...others] = new Set(timeouts.map(({ event, index }) => timelineOf(view).leaderOf(event.sid, index)));
+  return others.length === 0 ? leader : undefined;
+}

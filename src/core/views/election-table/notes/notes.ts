@@ -1,0 +1,290 @@
+/** Chooses and words the notes on a run, or on one step. `footer.ts` arranges them below the table. */
+import { findDecidingValuesOfSteps } from "../../../explain/short/deciding-values.ts";
+import type { WriteStatement } from "../../../explain/short/statements.ts";
+import { findWriteStatements } from "../../../explain/short/writes.ts";
+import { findWipedWinner } from "../../../explain/wiped-winner.ts";
+import type { DecidingValue, ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import { timelineOf } from "../../../timeline/timeline.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import type { Wording } from "../../notation.ts";
+import { findPassedOverServer, type PassedOver } from "../rows/passed-over.ts";
+import { isHiddenStep, type Row, type StepRows } from "../rows/row.ts";
+import { describeRule } from "./header.ts";
+import {
+  type FooterStatement,
+  findCommonStep,
+  findElectionStatements,
+  findIdleCluster,
+  findOverlaps,
+  findServiceStatements,
+} from "./summary.ts";
+import { describeWrite, selectWriteNotes } from "./writes.ts";
+
+/** What a student may ask about at the prompt of `--play`. */
+export type NoteTopic =
+  | "delay"
+  | "votes"
+  | "writes"
+  | "catch-up"
+  | "epoch-start"
+  | "deciding-value"
+  | Exclude<FooterStatement["kind"], "idle">;
+
+export interface Note {
+  readonly text: string;
+  readonly topic?: NoteTopic | undefined;
+  /** Set if `text` begins with a question. */
+  readonly question?: string | undefined;
+  /** Undefined for a note on the whole run. */
+  readonly step?: number | undefined;
+  readonly about?: WriteStatement;
+  /** The note makes sense only next to the rows of its step. */
+  readonly needsRows?: boolean;
+  /** See `Block`. */
+  readonly isEssential?: boolean;
+  /** Set if the note tells where this value of the winner came from. */
+  readonly explains?: DecidingValue["field"];
+}
+
+/** The notes that apply only to the steps that the table shows. */
+const detailKinds: ReadonlySet<(FooterStatement | WriteStatement)["kind"]> = new Set([
+  "outages",
+  "tried-first",
+  "repeats",
+  "caught-up",
+  "all-caught-up",
+] as const);
+
+export interface NoteContext extends Wording {
+  readonly view: ZooKeeperView;
+  /** Gives a reason once, and leaves the general lessons of earlier steps to `explain`. */
+  readonly isBrief?: boolean;
+  /** Each note is shown when its step ends, and not below the last row. */
+  readonly isAnimated?: boolean;
+}
+
+/** Decides the tense of every note: only the last step that the reader has seen is the present. */
+function isPast(step: number | undefined, { view, isAnimated }: NoteContext): boolean {
+  return !isAnimated && step !== undefined && step < view.steps.length;
+}
+
+export function isShortNote(step: number | undefined, context: NoteContext): boolean {
+  return context.isBrief === true && isPast(step, context);
+}
+
+export function describeNotes(steps: readonly StepRows[], context: NoteContext): Note[] {
+  const { view, messages } = context;
+  return [
+    ...describeDecidingValues(view, messages),
+    ...describeWipedWinner(view, messages),
+    ...toElectionNotes(findElectionStatements(view, steps), context),
+    ...findWrites(view, steps).flatMap((statement) => toWriteNotes(statement, context)),
+    ...findServiceStatements(view).map((statement) => toNote(statement, context)),
+  ];
+}
+
+/** For `--step`: only what is new in the last step of `view`. `before` is the trace up to that step. */
+export function describeStepNotes(before: ZooKeeperView, steps: readonly StepRows[], context: NoteContext): Note[] {
+  const { view, messages } = context;
+  const knownLoser = findPassedOverServer(timelineOf(before));
+  const elections = findElectionStatements(view, steps).filter(
+    (statement) => statement.kind !== "passed-over" || !isSameLoss(statement, knownLoser),
+  );
+
+  const knownWrites = findWrites(before, []);
+  const writes = findWrites(view, steps)
+    .filter(({ step }) => step >= view.steps.length)
+    .filter((statement) => !knownWrites.some((known) => isSameClaim(statement, known)));
+
+  // Later steps may restore the service, so the note says "now" and not "in the end".
+  const serviceNotes = findServiceStatements(view, before).map((statement) =>
+    statement.kind === "no-service" ? { text: messages.noServiceNow(statement.canRead) } : toNote(statement, context),
+  );
+  return [
+    ...describeDecidingValues(view, messages).filter(({ step }) => step === view.steps.length),
+    ...describeWipedWinner(view, messages).filter(({ step }) => step === view.steps.length),
+    ...toElectionNotes(elections, context),
+    ...writes.flatMap((statement) => toWriteNotes(statement, context)),
+    ...serviceNotes,
+  ];
+}
+
+/** Each note stands with the election that its value decides. */
+export function describeDecidingValues(view: ZooKeeperView, messages: ElectionTableMessages): Note[] {
+  return [...findDecidingValuesOfSteps(timelineOf(view))].flatMap(([step, values]) =>
+    values.map((value): Note => {
+      const text = messages.decidingValue(value);
+      return { text, topic: "deciding-value", step, needsRows: true, isEssential: true, explains: value.field };
+    }),
+  );
+}
+
+export function describeWipedWinner(view: ZooKeeperView, messages: ElectionTableMessages): Note[] {
+  const winner = findWipedWinner(view);
+  return winner ? [{ text: messages.wipedWinner(winner), step: winner.step, isEssential: true }] : [];
+}
+
+function isSameLoss(loss: PassedOver, known: PassedOver | undefined): boolean {
+  if (loss.sid !== known?.sid || loss.by !== known.by || !isSameData(loss.why, known.why)) return false;
+  const holdsForAnyLeader = loss.why.kind === "weight" || loss.why.kind === "side";
+  return holdsForAnyLeader || loss.leader === known.leader;
+}
+
+/** A state that lasts, such as an uncommitted write, is stated again at the end of each step. */
+function isSameClaim(statement: WriteStatement, known: WriteStatement): boolean {
+  const withoutPlace = ({ step, t, at, until, events, ...claim }: WriteStatement) => claim;
+  return isSameData(withoutPlace(statement), withoutPlace(known));
+}
+
+function isSameData(a: object, b: object): boolean {
+  const encodeBigint = (_: string, value: unknown) => (typeof value === "bigint" ? String(value) : value);
+  return JSON.stringify(a, encodeBigint) === JSON.stringify(b, encodeBigint);
+}
+
+function findWrites(view: ZooKeeperView, steps: readonly StepRows[]): WriteStatement[] {
+  const statements = selectWriteNotes(findWriteStatements(timelineOf(view)), steps);
+  if (view.trace.header.source === "log") return statements;
+  // In a simulation, the row `zxid` shows what a snapshot brought.
+  return statements.filter(({ kind }) => kind !== "snapshot-zxid");
+}
+
+/** All periods with several leaders share the first note. */
+function toElectionNotes(statements: readonly FooterStatement[], context: NoteContext): Note[] {
+  const notes = moveLastingToEnd(statements, context)
+    .filter((statement) => statement.kind !== "overlap" && !repeatsCutOff(statement, statements, context))
+    .map((statement) => toNote(statement, context));
+  const overlaps = statements.filter((statement) => statement.kind === "overlap");
+  return overlaps.length === 0 ? notes : [toOverlapNote(overlaps, context), ...notes];
+}
+
+function toOverlapNote(overlaps: readonly Extract<FooterStatement, { kind: "overlap" }>[], context: NoteContext): Note {
+  const { view, messages } = context;
+  const step = findCommonStep(overlaps.map((overlap) => overlap.step));
+  const isLog = view.trace.header.source === "log";
+  const isShort = !isLog && isShortNote(step, context) && overlaps.every(({ isOver, isTimed }) => isOver && isTimed);
+  const sentences = isShort
+    ? overlaps.map(({ sids, ms }) => messages.shortOverlap(sids, ms))
+    : [...overlaps.map((overlap) => describeStatement(overlap, context)), messages.overlapMeaning(isLog)];
+  return { text: messages.sentences(sentences), topic: "overlap", step };
+}
+
+/** Servers that got stuck in an earlier step may still be. Their note then belongs to the last step. */
+function moveLastingToEnd(statements: readonly FooterStatement[], context: NoteContext): FooterStatement[] {
+  const { view } = context;
+  const timeline = timelineOf(view);
+  const lasting = timeline
+    .stuckAt(timeline.end)
+    .map(({ sids, obstacle }) =>
+      statements.findLast(
+        (statement) => statement.kind === "stuck" && isSameData([statement.sids, statement.obstacle], [sids, obstacle]),
+      ),
+    );
+  return statements.map((statement) =>
+    lasting.includes(statement) && isPast(statement.step, context)
+      ? { ...statement, step: view.steps.length }
+      : statement,
+  );
+}
+
+/** For an earlier step, "It was cut off" has said why the servers on that side stayed LOOKING. */
+function repeatsCutOff(stuck: FooterStatement, all: readonly FooterStatement[], context: NoteContext): boolean {
+  if (stuck.kind !== "stuck" || !isShortNote(stuck.step, context)) return false;
+  const loser = all.find((statement) => statement.kind === "passed-over");
+  return loser?.why.kind === "side" && loser.step === stuck.step && stuck.sids.includes(loser.sid);
+}
+
+function toNote(statement: FooterStatement, context: NoteContext): Note {
+  const { kind, step } = statement;
+  const text = describeStatement(statement, context);
+  const topic = kind === "idle" ? undefined : kind;
+  return { text, topic, question: findQuestion(statement, context), step, needsRows: detailKinds.has(kind) };
+}
+
+function findQuestion(statement: FooterStatement, context: NoteContext): string | undefined {
+  const { messages } = context;
+  if (statement.kind === "passed-over") return messages.whyPassedOver(statement, isPast(statement.step, context));
+  return statement.kind === "older-vote" ? messages.whyNotAtOnce(statement.sender) : undefined;
+}
+
+export function toWriteNotes(about: WriteStatement, context: NoteContext): Note[] {
+  const { kind, step } = about;
+  const texts = describeWrite(about, context, isPast(step, context));
+  const isCatchUp = kind === "caught-up" || kind === "all-caught-up" || kind === "snapshot-zxid";
+  const topic = isCatchUp ? "catch-up" : "writes";
+  return texts.map((text) => ({ text, topic, step, about, needsRows: detailKinds.has(kind) }));
+}
+
+/** For a slide: how votes are compared or why the best vote lost, and who is left without the leader. */
+export function describeSlideResult(
+  steps: readonly StepRows[],
+  shownRows: readonly Row[],
+  context: NoteContext,
+): string[] {
+  const { view, messages } = context;
+  const statements = findElectionStatements(view, steps);
+  const exceptions = statements.filter(
+    (statement) => statement.kind === "passed-over" || (statement.kind === "late-votes" && !statement.isPast),
+  );
+  const last = exceptions.at(-1);
+  const leftOut = statements
+    .filter(
+      (statement) =>
+        statement.kind === "stuck" && "leader" in statement.obstacle && !isHiddenStep(statement.step, shownRows),
+    )
+    .slice(-maxSlideStuckNotes)
+    .map((statement) => {
+      const text = describeStatement(statement, context);
+      return steps.length > 1 && statement.step ? messages.inStep(statement.step, text) : text;
+    });
+  const overlaps = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
+  return [
+    last ? describeStatement(last, context) : describeRule(view, context),
+    ...describeWipedWinner(view, messages).map(({ text }) => text),
+    ...overlaps.map((overlap) => describeStatement(overlap, context)),
+    ...leftOut,
+  ];
+}
+
+const maxSlideStuckNotes = 2;
+
+/** Advises a flag, except on a page, which has buttons for the steps. */
+export function describeIdleCluster(
+  view: ZooKeeperView,
+  messages: ElectionTableMessages,
+  { isOnPage }: { readonly isOnPage: boolean },
+): string | undefined {
+  const [idle] = findIdleCluster(view);
+  if (idle?.kind !== "idle") return undefined;
+  return isOnPage ? messages.noElection : messages.nothingHappens(idle.leader);
+}
+
+function describeStatement(statement: FooterStatement, context: NoteContext): string {
+  const { messages } = context;
+  const isEarlier = isPast(statement.step, context);
+  switch (statement.kind) {
+    case "idle":
+      return messages.nothingHappens(statement.leader);
+    case "overlap":
+      return messages.overlap(statement.sids, statement.isTimed ? statement.ms : undefined, statement.isOver);
+    case "keeps-quorum":
+      return messages.keepsQuorum(statement.leader, statement.support, isEarlier);
+    case "late-votes":
+      return messages.lateVotes(statement.sids, statement.leader, isEarlier || statement.isPast);
+    case "passed-over":
+      return messages.passedOver(statement, isEarlier);
+    case "older-vote":
+      return messages.olderVote(statement.sids, statement.sender);
+    case "tried-first":
+      return messages.triedFirst(statement.sid, statement.tried, statement.ms);
+    case "stuck":
+      if (isEarlier || statement.obstacle.kind !== "unreachable") return messages.stuck(statement, isEarlier);
+      return messages.sentences([messages.stuck(statement), messages.servesNobody(statement.sids)]);
+    case "repeats":
+      if (statement.undecided) return messages.resendsForever(statement.ms, statement.undecided, isEarlier);
+      return messages.repeats(statement.ms, statement.choices, isEarlier);
+    case "outages":
+      return messages.noService(statement.outages);
+    case "no-service":
+      return messages.noServiceAnyMore(statement.canRead);
+  }
+}

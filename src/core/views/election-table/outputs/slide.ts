@@ -1,0 +1,72 @@
+/** The election table for a picture. It has fewer rows than in `render.ts`, shows the network, and has no notes. */
+import { findDecidingValuesOfSteps } from "../../../explain/short/deciding-values.ts";
+import type { Block } from "../../../render/document.ts";
+import { maxSlideRows } from "../../../render/election-table/collapse-rows.ts";
+import { addNetwork, trackNetwork } from "../../../render/election-table/network-faults.ts";
+import { timelineOf } from "../../../timeline/timeline.ts";
+import type { ZooKeeperView } from "../../../trace/trace-view.ts";
+import { describeSpecialCells, describeWait, renderHeading, renderLegend } from "../notes/header.ts";
+import { describeSlideResult } from "../notes/notes.ts";
+import { ZxidKey } from "../notes/zxid-key.ts";
+import { fitRows } from "../rows/collapse-rows.ts";
+import { addDataRows, findFirstZxids } from "../rows/data-rows.ts";
+import { type Row, type StepRows, zxidsIn } from "../rows/row.ts";
+import { type ElectionTableOptions, findSteps, isShortened, selectPart, selectStep } from "../rows/select-steps.ts";
+import { buildElectionTable, createHeaderJoiner } from "../wording/render-rows.ts";
+import { chooseTableNotation } from "../wording/table-notation.ts";
+
+export function renderSlide(trace: ZooKeeperView, options: ElectionTableOptions): Block[] {
+  const { messages, signs } = options;
+  const part = selectPart(trace, options);
+  const { whole, view } = part;
+  const steps = selectStep(options.step, addDataRows(findSteps(view, options, maxSlideRows), view));
+  const rows = isShortened(options) ? fitSlide(steps, view) : fitRows(steps, Number.POSITIVE_INFINITY, view).rows;
+
+  // The slides of one run share its notation. Real logs have only one slide.
+  const wording = { messages, notation: chooseTableNotation(whole, rows) };
+  const key = new ZxidKey(view, wording);
+  const lastElecting = steps.findLast((step) => step.rows.some(({ cause }) => cause.kind === "elected"));
+  const origins = (lastElecting && findDecidingValuesOfSteps(timelineOf(view)).get(lastElecting.segment.number)) ?? [];
+  for (const { field } of origins) key.skipDefinitionOf(field);
+  const labels = { isSlide: true, showsElections: options.full === true };
+  const table = buildElectionTable(rows, { ...wording, ...labels, signs, firstZxids: findFirstZxids(view) });
+  const legend = messages.sentences(
+    [
+      renderLegend(view, rows, wording, key),
+      ...(view.trace.header.source === "log" ? [] : key.describeNew(rows.flatMap(zxidsIn))),
+      // The sentence about a write would shrink the legend's font.
+      ...origins.map((value) => messages.decidingValue({ ...value, isRemovedByWrite: false })),
+      describeWait(view, rows, options),
+      describeSpecialCells(view, rows, messages),
+    ].filter((text) => text !== ""),
+  );
+  const result = messages.sentences(describeSlideResult(steps, rows, { ...wording, view }));
+  return [
+    ...renderHeading(part, steps, [legend, result], options),
+    {
+      kind: "election-table",
+      electionTable: addNetwork(table, trackNetwork(whole)),
+      join: createHeaderJoiner(messages),
+    },
+  ];
+}
+
+const maxFreeDataRows = 3;
+
+/** The rows `epoch` and `zxid` are drawn low, so a few of them take no step's place. */
+function fitSlide(steps: readonly StepRows[], view: ZooKeeperView): Row[] {
+  const maxRows = findMaxRows(steps);
+  for (let free = maxFreeDataRows; free > 0; free--) {
+    const { rows } = fitRows(steps, maxRows + free, view);
+    const dataRows = rows.flatMap(({ data = [] }) => data);
+    if (rows.length <= maxRows && rows.length + dataRows.length <= maxRows + maxFreeDataRows) return rows;
+  }
+  return fitRows(steps, maxRows, view).rows;
+}
+
+/** The arrows of an election take the height of a row. With only one, a table that is one row too long stays whole. */
+function findMaxRows(steps: readonly StepRows[]): number {
+  const rows = steps.flatMap((step) => step.rows);
+  const elected = rows.filter(({ cause }) => cause.kind === "elected");
+  return elected.length <= 1 && rows.length === maxSlideRows + 1 ? rows.length : maxSlideRows;
+}

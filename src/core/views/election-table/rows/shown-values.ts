@@ -1,0 +1,27 @@
+/** The numbers in the rows `epoch` and `zxid`, and in the page's labels: what each server would vote with. */
+
+import { trackLastWrites } from "../../../timeline/history.ts";
+import { oncePerTrace, type ZooKeeperView } from "../../../trace/trace-view.ts";
+import { ownVoteAt } from "../../../writes/own-votes.ts";
+import { isEpochStart } from "../../../zxid.ts";
+import type { DataField, DataRow } from "./row.ts";
+
+export function readDataRow(view: ZooKeeperView, field: DataField, moment: number): DataRow {
+  const values = view.trace.header.cluster.servers.map(({ sid }) => shownValueAt(view, field, sid, moment));
+  return { field, moment, values };
+}
+
+/** A zxid such as 2:0 needs a long explanation. Unless the run uses one, the server's last write is shown instead. */
+export function shownValueAt(view: ZooKeeperView, field: DataField, sid: number, moment: number): bigint {
+  const value = BigInt(ownVoteAt(view, sid, moment)[field]);
+  if (!isEpochStart(value) || usesEpochStart(view)) return value;
+  return trackLastWrites(view).of(sid, moment)?.zxid ?? 0n;
+}
+
+/** Whether a simulation has a zxid such as 2:0 in its scenario or in a vote. */
+export const usesEpochStart = oncePerTrace((view: ZooKeeperView): boolean => {
+  const { source, cluster } = view.trace.header;
+  if (source === "log") return false;
+  if (cluster.servers.some(({ zxid }) => isEpochStart(zxid))) return true;
+  return view.ofType("vote").some(({ event }) => isEpochStart(event.vote.zxid));
+});

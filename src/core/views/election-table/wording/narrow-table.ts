@@ -1,0 +1,69 @@
+/** What a table needs only if the terminal is so narrow that the cells are abbreviated. */
+
+import { groupBy } from "../../../lists.ts";
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import type { CellForm, ElectionTableRow } from "../../../render/election-table/table.ts";
+import type { Symbols } from "../../../render/style.ts";
+import type { Vote } from "../../../trace/format/events.ts";
+import { compareZxids, counterOf, epochOf, hasEpoch, isBareZxid, isEpochStart, pairZxid } from "../../../zxid.ts";
+import { formatElectionTableZxid, needsEpochs, type Wording } from "../../notation.ts";
+import { type Row, zxidsIn } from "../rows/row.ts";
+import { countLeaders } from "./render-cells.ts";
+
+/** For each abbreviated form, the sentence that explains it with an example from the table. */
+export function buildLegends(
+  rows: readonly Row[],
+  messages: ElectionTableMessages,
+  signs: Symbols,
+): Record<CellForm, string | undefined> {
+  const cells = rows.flatMap(({ cellStates }) => [...cellStates.values()]);
+  const candidate = cells.findLast((cell) => cell.kind === "vote")?.vote.leader;
+  const leader = cells.flatMap((cell) => (cell.kind === "follows" ? (cell.leader ?? []) : [])).at(-1);
+  const vote = candidate == null ? [] : [messages.shortVote(candidate)];
+  const follower = leader === undefined ? [] : [messages.shortFollower(signs.arrow, leader)];
+  const isAmbiguous = rows.some(({ cellStates }) => countLeaders(cellStates) > 1);
+  const sentence = (parts: readonly string[]) => (parts.length === 0 ? undefined : messages.shortCells(parts));
+  return {
+    tight: sentence(isAmbiguous ? follower : []),
+    narrow: sentence(follower),
+    short: sentence([...vote, ...follower]),
+    shortest: sentence([...vote, ...follower, messages.shortStates]),
+  };
+}
+
+const maxOmittedEpochs = 3;
+
+/** The key for cells that shorten 1:2000 to 2000, with one example for each epoch. Undefined if they could mislead. */
+export function describeOmittedEpochs(rows: readonly Row[], { messages, notation }: Wording): string | undefined {
+  if (!notation.split) return undefined;
+  const zxids = rows.flatMap(zxidsIn).sort((a, b) => compareZxids(b, a));
+  if (needsEpochs(zxids) || zxids.some((zxid) => isBareZxid(zxid) || isEpochStart(zxid))) return undefined;
+  const highest = groupBy(zxids.filter(hasEpoch), (zxid) => String(epochOf(zxid))).map(([first]) => first);
+  if (highest.length === 0 || highest.length > maxOmittedEpochs) return undefined;
+  const examples = highest.map((zxid) => ({ shown: String(counterOf(zxid)), whole: pairZxid(zxid) }));
+  return messages.shortCells([messages.shortZxids(examples)]);
+}
+
+/**
+ * A narrow table shortens `(2, 8, e1)` to `S2`. A table without rows of zxids, such as that of real logs, then
+ * shows each vote's epoch and zxid in these rows.
+ */
+export function buildVoteDetailRows(
+  { cause, cellStates, counts }: Row,
+  { messages, notation }: Wording,
+): ElectionTableRow[] {
+  const isLaterRound =
+    cause.kind === "votes" || cause.kind === "next-round" || (cause.kind === "round" && cause.round > 1);
+  if (counts.length === 0 || isLaterRound) return [];
+  const rowOf = (label: string, textOf: (vote: Vote) => string): ElectionTableRow[] => {
+    const texts = [...cellStates.values()].map((cellState) =>
+      cellState.kind === "vote" ? textOf(cellState.vote) : "-",
+    );
+    if (new Set(texts.filter((text) => text !== "-")).size < 2) return [];
+    return [{ label, isIndented: true, cells: texts.map((text) => ({ text })), onlyShort: true }];
+  };
+  return [
+    ...rowOf(messages.epoch, ({ peerEpoch }) => String(peerEpoch)),
+    ...rowOf(messages.lastWrite, ({ zxid }) => formatElectionTableZxid(zxid, notation)),
+  ];
+}

@@ -1,0 +1,160 @@
+/** Words the rows in the user's language. The result is the same for terminal text, Markdown and pictures. */
+import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
+import type { HeaderJoiner } from "../../../render/election-table/columns.ts";
+import type { ElectionTable, ElectionTableRow } from "../../../render/election-table/table.ts";
+import type { Symbols } from "../../../render/style.ts";
+import { counterOf } from "../../../zxid.ts";
+import { formatElectionTableZxid, type Wording } from "../../notation.ts";
+import { type DataRow, findData, isLabelOnly, type Row, type RowCause, separateVotes } from "../rows/row.ts";
+import { buildArrows } from "./arrows.ts";
+import { spansSeveralDays } from "./log-times.ts";
+import { buildLegends, buildVoteDetailRows, describeOmittedEpochs } from "./narrow-table.ts";
+import { renderCells } from "./render-cells.ts";
+import { formatLabelWithoutCells, formatRowLabel, type LabelOptions } from "./row-labels.ts";
+import { addDataMeanings, addMeanings } from "./symbols.ts";
+
+export interface RowContext extends Wording, LabelOptions {
+  readonly signs: Symbols;
+  /** For a table with rows of zxids: the given zxids. A narrow table starts with them, because its votes have none. */
+  readonly firstZxids?: DataRow | undefined;
+  /** Whether a row such as "S1 starts, round 1" also gets its `unfolded` form, which pictures do not need. */
+  readonly mayUnfold?: boolean;
+  /** Whether the cells and counts also say what they mean, for a key. */
+  readonly hasMeanings?: boolean;
+}
+
+export function buildElectionTable(rows: readonly Row[], rowContext: RowContext): ElectionTable {
+  const context = { ...rowContext, showsDays: spansSeveralDays(rows) };
+  const { messages, signs } = context;
+  const sids = [...(rows[0]?.cellStates.keys() ?? [])];
+  const hasVotesColumn = rows.some(({ support, voters }) => support ?? voters);
+  const isWeighted = rows.some(({ support }) => support?.[0]?.unit === "weight");
+  const rendered = rows.flatMap((row, at) => [renderRow(row, rows[at - 1], context), ...renderRowsBelow(row, context)]);
+  const epochLegend = describeOmittedEpochs(rows, context);
+  return {
+    columns: sids.map(messages.server),
+    // The id behind each column. Other protocols also have columns that are not servers.
+    parties: sids,
+    legends: buildLegends(rows, messages, signs),
+    ...(epochLegend !== undefined && { epochLegend }),
+    ...(hasVotesColumn && { votesHeading: isWeighted ? messages.weightHeading : messages.votesHeading }),
+    rows: addFirstZxids(rendered, rows, context),
+  };
+}
+
+/** Only servers that vote get a cell. In a table of one later step, the given zxids of the others can be outdated. */
+function addFirstZxids(rendered: ElectionTableRow[], rows: readonly Row[], context: RowContext): ElectionTableRow[] {
+  const { firstZxids } = context;
+  const [first] = rows;
+  if (!firstZxids || !first) return rendered;
+  const votes = [...first.cellStates.keys()].map((sid) => rows.some((row) => row.cellStates.get(sid)?.kind === "vote"));
+  const hasGivenData = firstZxids.values.some((zxid, column) => zxid !== 0n && votes[column]);
+  const hasEmptyCells = rows.some((row) => findData(row, "zxid")?.values.includes(undefined));
+  if (!hasGivenData && !hasEmptyCells) return rendered;
+  const { cells, ...label } = renderDataRow(firstZxids, context);
+  const noVote = context.hasMeanings ? ({ kind: "no-vote" } as const) : undefined;
+  const row = {
+    ...label,
+    cells: cells.map((cell, at) => (votes[at] ? cell : { ...cell, text: "-", meaning: noVote })),
+    onlyShort: true,
+  };
+  if (first.cause.kind !== "first") return [row, ...rendered];
+  const { data = [] } = first;
+  return data.some(({ field }) => field === "zxid") ? rendered : rendered.toSpliced(1 + data.length, 0, row);
+}
+
+function renderRow(row: Row, above: Row | undefined, context: RowContext): ElectionTableRow {
+  if (isLabelOnly(row)) return renderLabelOnlyRow(row, context);
+  const { cause } = row;
+  const { messages } = context;
+  const label = withStepNumber(formatRowLabel(cause, messages, context), cause);
+  const rendered = {
+    label: row.isFirstRound ? messages.withFirstRound(label) : label,
+    ...(cause.kind === "first" && { isInitialState: true }),
+    ...(isConsequence(cause) && { isIndented: true }),
+    ...(cause.kind === "step" && cause.number !== undefined && { isNumbered: true }),
+    cells: renderCells(row, above, context),
+    ...renderVotesColumn(row, context),
+    // Only slides and pages draw these.
+    ...buildArrows(row, above, context),
+    line: traceLineOf(row),
+    ...(row.isFirstRound && context.mayUnfold && { unfolded: renderUnfolded(row, above, context) }),
+  };
+  return context.hasMeanings ? addMeanings(rendered, row, messages, context.signs.check) : rendered;
+}
+
+function renderUnfolded(row: Row, above: Row | undefined, context: RowContext): ElectionTableRow[] {
+  const [states, votes] = separateVotes(row);
+  return [renderRow(states, above, context), renderRow(votes, states, context)];
+}
+
+/** Such as "no leader", or "2. the network splits: S1 S2 | S3". */
+function renderLabelOnlyRow(row: Row, context: RowContext): ElectionTableRow {
+  const { cause } = row;
+  return {
+    label: withStepNumber(formatLabelWithoutCells(cause, context.messages, context), cause),
+    ...(isConsequence(cause) && { isIndented: true }),
+    cells: [],
+    line: traceLineOf(row),
+  };
+}
+
+/** Such as "S2: 3 ✔". */
+function renderVotesColumn(
+  { support, voters }: Row,
+  { messages, signs }: RowContext,
+): Pick<ElectionTableRow, "count" | "hasQuorum"> {
+  if (voters) return { count: messages.voters(voters, signs.check), hasQuorum: true };
+  if (!support) return {};
+  return { count: messages.count(support, signs.check), hasQuorum: support.some(({ isEnough }) => isEnough) };
+}
+
+function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
+  if (!context.firstZxids) return buildVoteDetailRows(row, context);
+  return (row.data ?? []).map((data) => renderDataRow(data, context));
+}
+
+function renderDataRow(data: DataRow, { messages, notation, hasMeanings = false }: RowContext): ElectionTableRow {
+  const { field, values } = data;
+  const cells = values.map((value) => {
+    if (value === undefined) return { text: "" };
+    if (field === "peerEpoch") return { text: String(value) };
+    return {
+      text: formatElectionTableZxid(value, notation),
+      ...(notation.split && { withoutEpoch: { text: String(counterOf(value)) } }),
+    };
+  });
+  const rendered = { label: field === "peerEpoch" ? messages.epoch : messages.zxid, isIndented: true, cells };
+  return hasMeanings ? addDataMeanings(rendered, data) : rendered;
+}
+
+function withStepNumber(label: string, cause: RowCause): string {
+  return cause.kind === "step" && cause.number !== undefined ? `${cause.number}. ${label}` : label;
+}
+
+/** Consequences of a step are indented. The step itself and rows with a log timestamp are not. */
+function isConsequence(cause: RowCause): boolean {
+  switch (cause.kind) {
+    case "first": // "at first"
+    case "step": // "S3 fails"
+    case "left-out": // "steps 4 to 8 are hidden"
+    case "members": // "members now S1-S4"
+      return false;
+    case "looking": // "10 s later", or "09:54:13" in a log
+    case "states": // "2 s later: S1 stops"
+      return cause.at === undefined;
+    default:
+      return true;
+  }
+}
+
+/** All cells of a row show the same line of the trace. Line 1 is the header. */
+export function traceLineOf({ cellStates }: Row): number {
+  const [first] = cellStates.values();
+  return first?.line ?? 1;
+}
+
+/** A wide table merges equal columns. The result builds their heading, such as "S1-S4". */
+export function createHeaderJoiner(messages: ElectionTableMessages): HeaderJoiner {
+  return ({ parties }) => messages.columns(parties.filter((party) => typeof party === "number"));
+}
