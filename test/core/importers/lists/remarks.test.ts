@@ -1,0 +1,278 @@
+import fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
+import { problemsOf, read } from "../../scenario/helpers.ts";
+
+/** S3 has the highest zxid, so it wins unless the last column says otherwise. */
+const table = (name: string, ...cells: string[]) =>
+  `sid,zxid,${name}\n1,8,${cells[0]}\n2,8,${cells[1]}\n3,9,${cells[2]}\n`;
+const servers = (fields: string) =>
+  `servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 9, ${fields} }]`;
+
+sampleEach([
+  ...["failed", "down", "crashed", "isDead", "Has failed?"].map((name) => table(name, "no", "", "yes")),
+  ...["是否宕机", "故障", "是否當機"].map((name) => table(name, "否", "否", "是")),
+  table("alive", "up", "up", "crashed"),
+  table("notes", "", "new disk", "crashed"),
+  ...["已宕机", "宕机了", "死机", "掉线"].map((note) => table("备注", "", "", note)),
+  table("notes", "", "", "gone"),
+  table("notes", "", "", "old leader (crashed)"),
+  table("role,status", "follower,up", "follower,up", "leader,down"),
+  table("status,role", "up,follower", "up,follower", "down,leader"),
+  table("failed,alive", "no,yes", "no,yes", "yes,yes"),
+  ...["failed (Y/N)", "down (1/0)", "是否故障（1是0否）", "宕机 (down)"].map((name) => table(name, "0", "0", "1")),
+  table("alive (ping)", "yes", "yes", "no"),
+  ...["crashed (simulated)", "是否宕机（模拟）"].map((name) => table(name, "no", "no", "yes")),
+  table("term (Raft)", "1", "2", "1"),
+  table("role,status (ping)", "follower,up", "follower,up", "leader,down"),
+  ...["The leader crashes", "Leader is down", "The leader node is down"].map(
+    (line) => `${line}\n${table("role", "follower", "follower", "leader")}`,
+  ),
+  table("role,status (now)", "follower,up", "follower,up", "leader,down"),
+  table("state,notes", "LOOKING,", "LOOKING,", "LOOKING,observer"),
+  table("notes", "", "", "up -> down"),
+  table("state,notes", "up,", "up,", "down,crashed at noon"),
+  table("observer,role", "no,participant", "no,participant", "yes,participant"),
+  "sid,1,2,3\nzxid,8,8,9\nfailed,no,no,yes\n",
+  "S1 zxid=8 failed=no\nS2 zxid=8 failed=no\nS3 zxid=9 failed=yes",
+  ...["failed: true", "宕机: 是", "note: crashed", "role: leader, status: down"].map(servers),
+])("S2 wins in %j", async (stdin) => {
+  const { out } = await run(["explain", "-", "--json"], { stdin });
+  expect(JSON.parse(out).answer.leader).toBe(2);
+});
+
+const plain = "sid,zxid\n1,8\n2,8\n3,9\n";
+
+sampleEach([
+  [table("leader", "", "*", ""), "leader"],
+  [table("leader", "2", "2", "2"), "leader"],
+  [table("height", "2U", "1U", "1U"), "height"],
+  [table("ssd,owner,uptime", "yes,Li,3d", "no,Wu,4d", "no,Li,1h"), "uptime"],
+  [table("swap", "off", "off", "on"), "swap"],
+  [table("failed (at noon)", "no", "no", "yes"), "failed (at noon)"],
+  [table("disks (failed)", "0", "0", "1"), "disks (failed)"],
+  [table("term (years)", "3", "1", "1"), "term (years)"],
+  [table("周期", "每天", "每天", "每周"), "周期"],
+  [table("start order", "early", "late", "late"), "start order"],
+  [table("election", "loses", "loses", "wins"), "election"],
+  [table("last zxid", "1", "2", "1"), "last zxid"],
+  ...["crashed at noon", "survived the crash", "断电", "up (leader down)", "crashed, now leader"].flatMap((note) => [
+    [table("notes", "", "", `"${note}"`), note],
+    [servers(`comment: "${note}"`), note],
+  ]),
+  [table("notes", "leader is down", "leader is down", ""), "leader is down"],
+  [table("notes", "off", "off", "off"), "off"],
+  ...["## 非第一次启动", "# restart test", "# The leader crashes", "// S3 caught fire", "Drill 2: restart test"].map(
+    (title) => [`${title}\n${plain}`, title],
+  ),
+  ["# restart test\nsid,1,2,3\nzxid,8,8,9\n", "# restart test"],
+])("%j has the result of the plain table, and one note quotes %j", async (stdin, unread) => {
+  expect(await read(stdin)).toEqual(await read(plain));
+  for (const lang of ["en", "zh-CN"]) {
+    const { err } = await run(["simulate", "-", "--lang", lang], { stdin });
+    expect(err.trimEnd().split("\n")).toEqual([expect.stringContaining(`"${unread}"`)]);
+    expect(err).toContain('"state"');
+  }
+});
+
+test("the note quotes an unread cell even if other cells of its column were read", async () => {
+  const stdin = "# restart test\nsid,zxid,rack,notes\n1,8,a,\n2,8,a,-\n3,8,b,\n4,8,b,crashed\n5,8,c,OOM\n";
+  expect((await run(["simulate", "-"], { stdin })).err).toBe(
+    'zk-elect: note: ignoring the title "# restart test"; the column or field "rack"; the text "OOM" under "notes". If a server is down, write "down" in a column or field named "state"\n',
+  );
+});
+
+test("the note quotes only the first seven cells", async () => {
+  const stdin = `sid,zxid,notes\n${[1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `${sid},8,rack ${sid}`).join("\n")}`;
+  expect((await run(["simulate", "-"], { stdin })).err).toContain('"rack 7" and 2 more under "notes"');
+});
+
+test.each([
+  `S3 caught fire\n${plain}`,
+  `${plain}\nThe leader crashes\n`,
+  "# restart test\nS3 caught fire.\n",
+])("%j is refused, because it has more than a title above a table", async (text) => {
+  expect(await problemsOf(text, "f")).toHaveLength(1);
+});
+
+sampleEach([
+  ["its row", "sid,zxid,state\n1,8,up\n2,8,up\n3,9,up\n", "", "notes", ["", "", "crashes"]],
+  ["its row", "sid,zxid,state\n1,8,up\n2,8,up\n3,9,up\n", "", "crashes", ["0", "0", "1"]],
+  ["its row", "sid,zxid,state\n1,8,up\n2,8,up\n3,9,up\n", "", "Kafka (running)", ["yes", "yes", "no"]],
+  ["its row", "sid,zxid,role\n1,8,participant\n2,8,participant\n3,9,participant\n", "", "notes", ["", "", "observer"]],
+  ["the leader", "sid,zxid,state\n1,8,up\n2,8,up\n3,9,leader down\n", "", "notes", ["", "leader crashed", ""]],
+  ["--leader", plain, "--leader 3 --fail 3", "notes", ["", "leader crashed", ""]],
+  ["--leader", plain, "--leader 3", "notes", ["", "", "observer"]],
+  ["--start", plain, "--start 3,2,1", "notes", ["", "", "down"]],
+  ["--start", plain, "--start 1,2", "notes", ["", "", "leader crashed"]],
+  ["--observers", plain, "--observers 3", "notes", ["", "", "leader crashed"]],
+])("a remark that contradicts %s is only quoted: %j %s, %s %j", async (_, text, flags, name, cells) => {
+  const added = [name, ...cells];
+  const stdin = text.replace(/\n/g, () => `,${added.shift()}\n`);
+  const argv = ["simulate", "-", "--json", ...(flags ? flags.split(" ") : [])];
+  const expected = await run(argv, { stdin: text });
+  const { code, out, err } = await run(argv, { stdin });
+  expect([code, out]).toEqual([0, expected.out]);
+  expect(err).toContain(`"${name === "notes" ? cells.join("") : name}"`);
+});
+
+sampleEach([
+  ["leader crashed", "leader: 1\nfail: 1"],
+  ["observer", "leader: 3"],
+  ["looking", "leader: 1\nfail: 1"],
+  ["leader crashed", "steps: [start: [1, 2, 3]]"],
+  ["down", "steps: [start: [1, 2, 3]]"],
+])("the note %j is only quoted next to %j", async (note, rest) => {
+  const stdin = `${servers(`note: ${note}`)}\n${rest}`;
+  expect(await read(stdin)).toEqual(await read(`${servers("")}\n${rest}`));
+  expect((await run(["simulate", "-"], { stdin })).err).toContain(`"${note}" under "note"`);
+});
+
+test.each([
+  [["", "leader crashed", ""], "S3 is the leader and crashes."],
+  [["", "", "down"], "S1, S2 and S3 start in turn."],
+  [["", "", "宕机"], "服务器3是Leader，然后宕机了。"],
+])("the notes %j are only quoted next to %j", async (notes, sentence) => {
+  const stdin = `${table("notes", ...notes)}\n${sentence}`;
+  expect(await read(stdin)).toEqual(await read(`${plain}\n${sentence}`));
+  expect((await run(["simulate", "-"], { stdin })).err).toContain(`"${notes.join("")}" under "notes"`);
+});
+
+test("without a leader, steps that fail one of two marked servers overrule the other note", async () => {
+  const stdin = table("notes", "dead", "", "crashed");
+  expect(await simulate(stdin, "--fail 3")).toEqual(await simulate(plain, "--fail 3"));
+  expect((await run(["simulate", "-", "--fail", "3"], { stdin })).err).toContain('"dead" under "notes"');
+  const yaml = servers("note: crashed").replace("sid: 1,", "sid: 1, note: dead,");
+  expect(await read(`${yaml}\nfail: 3`)).toEqual(await read(`${servers("")}\nfail: 3`));
+});
+
+test.each([
+  [table("state", "up", "up", "leder"), "The leader crashes.", /^f:4:5: state: expected .*"leder"$/],
+  ["|Server|zxid|\n|S1|8|\n|S2|7|\n|S3 or S4|8|\n", "S2 crashes.", /^f:4:2: expected a server id .*"S3 or S4"$/],
+])("the bad cell in %j is reported at its line next to %j", async (text, sentence, problem) => {
+  expect(await problemsOf(`${text}\n${sentence}`, "f")).toEqual([expect.stringMatching(problem)]);
+});
+
+test("the other notes are still read if one contradicts a flag", async () => {
+  expect(await simulate(table("notes", "", "leader", "crashed"), "--leader 3")).toEqual(
+    await simulate(plain, "--leader 3 --fail 3"),
+  );
+});
+
+slowTest("no notes make a valid scenario invalid", async () => {
+  const words = ["", "", "down", "leader", "leader crashed", "follower", "observer", "looking", "up", "OOM"];
+  const flagLists = [
+    "",
+    "--fail 3",
+    "--fail 1,3",
+    "--leader 3",
+    "--leader 3 --fail 3",
+    "--start 1,2",
+    "--start 3,2,1",
+    "--down 2",
+    "--observers 1",
+    "--pause 2 --resume 2",
+    "--fail 3 --restart 3",
+    "--partition 1/2,3",
+    "--write 1",
+  ];
+  const note = fc.constantFrom(...words);
+  await fc.assert(
+    fc.asyncProperty(fc.tuple(note, note, note), fc.constantFrom(...flagLists), async (notes, flags) => {
+      const argv = ["simulate", "-", ...(flags ? flags.split(" ") : [])];
+      const { code, err } = await run(argv, { stdin: table("notes", ...notes) });
+      expect(code, err).toBe(0);
+    }),
+    { numRuns: 300, seed: 1 },
+  );
+});
+
+sampleEach([
+  table("ssd", "yes", "no", "yes"),
+  table("backup", "yes", "no", "yes"),
+  table("host", "a", "b", "failed-over.example.com"),
+  table("notes", "", "download mirror", "becomes the new leader"),
+  table("result", "Follower", "Follower", "Leader"),
+  table("leader", "1", "2", "3"),
+  table("health", "good", "good", "good"),
+  ...["old leader", "原 leader", "leader", "rack down the hall", "never fails", "从未宕机", "not an observer"].map(
+    (note) => table("notes", "", "", note),
+  ),
+  ...["failure domain", "故障域", "disk partition", "restarts", "last restart", "active connections", "权重"].map(
+    (name) => table(name, "1", "2", "3"),
+  ),
+  ...["was down last week", "recovered from a crash", "上周宕机过", "故障已恢复", "missing two writes", "lost"].map(
+    (note) => table("notes", "", "", note),
+  ),
+  ...["crashes", "crash count", "故障次数", "health", "sort order", "epoch time", "心跳周期"].map((name) =>
+    table(name, "0", "2", "7"),
+  ),
+  table("leader", "3", "2", "3"),
+  table("expected", "follower", "follower", "leader"),
+  table("up", "3d", "4d", "5d"),
+  table("observer", "0", "0", "0"),
+])("the last column of %j is harmless", async (text) => {
+  expect(await read(text)).toEqual(await read("sid,zxid\n1,8\n2,8\n3,9\n"));
+});
+
+test.each([
+  ["sid,zxid,state\n1,8,up\n2,8,up\n3,9,down\n", "notes", ["", "leader", ""]],
+  ["sid,zxid,role\n1,8,follower\n2,8,follower\n3,9,leader\n", "leader", ["3", "3", "3"]],
+])("%j keeps its result with a column %s of %j", async (text, name, cells) => {
+  const added = [name, ...cells];
+  expect(await read(text.replace(/\n/g, () => `,${added.shift()}\n`))).toEqual(await read(text));
+});
+
+const clearMarks = ["note: crashed", "note: off", "failed: true", "state: down"];
+
+describe.each(sample([...clearMarks, "note: crashed at noon"], 1))("a server with %j fails only once", (mark) => {
+  test.each([
+    "fail: [3]",
+    "leader: 3\nfail: S3",
+    "leader: 3\nsteps: [write: 1, fail 3]",
+    "leader: 1\nsteps: [pause: 3, resume: 3]",
+    "leader: 1\ndown: [3]",
+    "down: [3]",
+    "steps: [start: [1, 2]]",
+  ])("with %j in the file", async (steps) => {
+    expect(await read(`${servers(mark)}\n${steps}`)).toEqual(await read(`${servers("")}\n${steps}`));
+  });
+
+  const [name = "", value = ""] = mark.split(": ");
+  const flagLists = ["--fail 3", "--leader 3 --write 1 --fail 3 --restart 3", "--leader 1 --down 3", "--start 1,2"];
+  test.each(flagLists)("with %s", async (flags) => {
+    const expected = await simulate(servers(""), flags);
+    expect(expected.code).toBe(0);
+    expect(await simulate(servers(mark), flags)).toEqual(expected);
+    expect(await simulate(table(name, "", "", value), flags)).toEqual(expected);
+  });
+});
+
+async function simulate(stdin: string, flags: string) {
+  const { code, out } = await run(["simulate", "-", "--json", ...flags.split(" ")], { stdin });
+  return { code, out };
+}
+
+test("a note still counts if the steps fail another server", async () => {
+  expect((await simulate(servers("note: crashed"), "--leader 1 --fail 2")).out).toEqual(
+    (await simulate(servers(""), "--leader 1 --fail 3 --fail 2")).out,
+  );
+});
+
+test("without a leader, steps cannot fail only some of the servers that are marked as down", async () => {
+  const stdin = "sid,zxid,state\n1,8,up\n2,8,up\n3,8,down\n4,7,up\n5,7,down\n";
+  expect((await run(["explain", "-", "--brief", "--fail", "3,5"], { stdin })).out).toMatch(/^S2 leads/);
+  const { code, err } = await run(["explain", "-", "--brief", "--fail", "3"], { stdin });
+  expect([code, err]).toEqual([2, expect.stringContaining("server 3 has not started")]);
+});
+
+test("a server that is marked as down may restart, and then fail", async () => {
+  const { steps } = await read(`${servers("state: down")}\nleader: 1\nsteps: [restart: 3, fail: 3]`);
+  expect(steps.map(({ action }) => action.kind)).toEqual(["fail", "restart", "fail"]);
+});
+
+test("neither a server in `down` nor one that is marked as down starts", async () => {
+  const { steps } = await read(`${servers("state: down")}\ndown: [1]`);
+  expect(steps).toEqual([{ action: { kind: "start", sids: [2] } }]);
+});
