@@ -236,3 +236,14 @@ test("of several unknown fields, each gets an example, and only the first gets a
   expect(second).toContain('unknown field "bar"; a valid example is');
   expect(second).not.toContain("in turn");
 });
+
+const linesOf = (text: string) => text.split("\n").filter((line) => line !== "");
+
+test("an unknown field on several servers is one line", async () => {
+  const servers = [1, 2, 3, 4, 5].map((sid) => ({ sid, rack: "a", ...(sid === 4 && { colour: "red" }) }));
+  const { err } = await run(["simulate", "-"], { stdin: JSON.stringify({ servers }) });
+  expect(linesOf(err)).toEqual([
+    expect.stringContaining('servers[0]: here and in 4 more servers: unknown field "rack"'),
+    expect.stringContaining('servers[3]: unknown field "colour"'),
+  ]);
+});

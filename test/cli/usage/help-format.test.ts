@@ -23,3 +23,7 @@ test.each([
   process.argv = [process.execPath, `${folder}/${script}`];
   expect(createNodeIo().installedPath("README.md")).toBe(realpathSync("README.md"));
 });
+
+test.each(["en", "zh-CN"])("help simulate shows servers that start in turn, in %s", async (language) => {
+  expect((await run(["help", "simulate", "--lang", language])).out).toContain("--start 1,2,3,4,5");
+});

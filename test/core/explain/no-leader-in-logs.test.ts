@@ -1,21 +1,10 @@
 /** Every form of `explain` must claim only what the logs show about an ensemble without a leader. */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { explain, fixtures, unknownObservers, unknownVoters } from "./explain-log.ts";
 
-const fixtures = join(import.meta.dirname, "../../../fixtures");
-
-async function explain(log: string, ...options: string[]): Promise<string> {
-  const bytes = readFileSync(join(fixtures, log));
-  const text = (log.endsWith(".gz") ? gunzipSync(bytes) : bytes).toString();
-  const { out } = await run(["explain", "zookeeper.log", ...options], { files: { "zookeeper.log": text } });
-  return out.replace(/\s+/g, " ");
-}
-
-const unknownVoters = "logs/left-behind/zookeeper-3.log";
-const unknownObservers = "incidents/138-observers/zk3/zookeeper.log.gz";
 const endsEarly = "logs/apache-conf/zookeeper-1.log";
 
 describe.each(["--brief", "--full", "--why-not=3"])("explain %s", (option) => {
@@ -93,28 +82,9 @@ test.each([
   expect(text).not.toContain(denial);
 });
 
-test("each election in --full gives the size of the quorum", async () => {
-  expect(await explain(unknownObservers, "--full")).toContain("A quorum (more than half) is 2 of 3 voting servers.");
-  expect(await explain(unknownVoters, "--full")).toContain("A quorum is 3 of 5 votes.");
-});
-
 test.each(["--full", "--why-not=3"])("%s denies no leader if a log's trace is cut before any vote", async (option) => {
   const files = { "zookeeper.log": readFileSync(join(fixtures, unknownVoters), "utf8") };
   const [header] = (await run(["trace", "zookeeper.log", "--json"], { files })).out.split("\n");
   const { out } = await run(["explain", "-", option], { stdin: `${header}\n` });
   expect(out).toContain("These logs do not show which server leads.");
-});
-
-test("--full gives the size of the quorum in Chinese if a voter is unknown", async () => {
-  const text = await explain(unknownVoters, "--full", "--lang=zh-CN");
-  expect(text.replaceAll(" ", "")).toContain("过半需要3票（共5票）。");
-});
-
-test("--full explains a quorum of groups even if a voter is unknown", async () => {
-  const read = (name: string) => readFileSync(join(fixtures, "logs/unresolved-host", name), "utf8");
-  const files = { "zookeeper.log": read("zookeeper-1.log"), "zoo.cfg": `${read("zoo-1.cfg")}\ngroup.1=1:2:3\n` };
-  const { out } = await run(["explain", "zookeeper.log", "zoo.cfg", "--full"], { files });
-  const text = out.replace(/\s+/g, " ");
-  expect(text).toContain("The logs contain no events from S3.");
-  expect(text).toContain("A quorum needs a majority in the only server group.");
 });

@@ -1,19 +1,7 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { explain, split, underS1, via } from "./write-scenarios.ts";
 
-async function explain(scenario: object, ...options: string[]): Promise<string> {
-  const { out } = await run(["explain", "run.json", ...options], { files: { "run.json": JSON.stringify(scenario) } });
-  return out.replace(/\s+/g, " ");
-}
-
-const underS1 = (...steps: object[]) => ({ servers: 5, leader: 1, steps });
-const via = (sid: number, n = 1) => ({ write: { n, via: sid } });
-const split = {
-  partition: [
-    [1, 2],
-    [3, 4, 5],
-  ],
-};
 const withTwoZxidsLeft = [1, 2, 3].map((sid) => ({ sid, zxid: "0x1fffffffc" }));
 
 test.each([
@@ -74,20 +62,6 @@ test("a list that leaves items out keeps a refused write", async () => {
   const text = await explain(underS1({ fail: [2] }, ...writes, via(2), ...writes));
   expect(text).toContain("items are not shown");
   expect(text).toContain("The write is refused");
-});
-
-test("--full says that a write via a server is refused, but only if no leader proposed it", async () => {
-  expect(await explain(underS1(split, via(1)), "--full")).toContain("1 write via S1 is refused.");
-  const accepted = await explain(underS1({ ...split, for: 1 }, via(1), via(3)), "--full");
-  expect(accepted).toContain("S5 leads");
-  expect(accepted).not.toContain("refused");
-});
-
-test.each([
-  ["the leader", underS1({ fail: [5] }, { write: 1, for: 0 }, via(5))],
-  ["a new leader", underS1({ fail: [5] }, { write: { n: 1, reach: [2] } }, { fail: [1], for: 1 }, via(5))],
-])("--full tells a refusal first, although %s commits an earlier write in that step", async (_, scenario) => {
-  expect(await explain(scenario, "--full")).toMatch(/1 write via S5 is refused\..* commits /);
 });
 
 test.each([[[]], [["--full"]]])("a trace that is cut before a proposal shows no refusal, with %j", async (options) => {

@@ -1,17 +1,8 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { read } from "../../scenario/helpers.ts";
-
-async function simulate(stdin: string, ...flags: string[]) {
-  const { code, out, err } = await run(["simulate", "-", "--json", ...flags], { stdin });
-  const note = err.replace(/.*by default, the servers start together.*\n/, "");
-  return { leader: code === 0 ? JSON.parse(out.trim().split("\n").at(-1) ?? "").leader : "refused", note };
-}
-
-/** S3 wins if it runs, and otherwise S1. */
-function withColumn(heading: string, others: string, third: string): string {
-  return `sid,zxid,${heading}\n1,8,${others}\n2,7,${others}\n3,9,${third}\n`;
-}
+import { formatSteps, problemsOf, read } from "../../scenario/helpers.ts";
+import { notesOf, yaml } from "./plain-table.ts";
+import { simulate, withColumn } from "./simulate-table.ts";
 
 describe("a heading", () => {
   const rows = "\n1,8,2,up\n2,9,1,up\n3,9,2,down\n4,7,2,up\n";
@@ -144,89 +135,63 @@ describe("the note on an ignored column", () => {
   });
 });
 
-describe("a cell", () => {
-  const header = ["sid", "epoch", "state", "zxid"];
-  const toTable = (third: readonly string[], separator: string) =>
-    [header, [1, 1, "up", 20], [2, 2, "up", 7], third].map((row) => row.join(separator)).join("\n");
-  const third = ["S3", "2", "up", "15"];
-
-  test.each(["@(最大)", "@ (checked)", "@ ⭐", "⭐ @", "@ ← newest"])("%s is read as @, and quoted", async (form) => {
-    for (const separator of [",", " | ", "   "]) {
-      for (const [index, value] of third.entries()) {
-        const cell = form.replace("@", value);
-        const table = toTable(third.with(index, cell), separator);
-        expect(await simulate(table), table).toEqual({ leader: 3, note: expect.stringContaining(`"${cell}"`) });
-      }
-    }
+describe("the meaning of a column", () => {
+  test.each([
+    ["sid,zxid,epoch,counter\n1,8,1,3\n2,9,1,4\n", "sid,zxid,epoch\n1,8,1\n2,9,1\n", "counter"],
+    ["sid,zxid,counter\n1,8,3\n2,9,4\n", "zxids: [8, 9]", "counter"],
+    ["sid,zxid,term\n1,8,spring\n2,9,autumn\n", "zxids: [8, 9]", "term"],
+    ["sid,term (years)\n1,3\n2,4\n", "servers: 2", "term (years)"],
+    ["sid,zxid,ssd\n1,8,256\n2,9,512\n", "zxids: [8, 9]", "ssd"],
+    ["sid,zxid,height\n1,8,1\n2,9,2\n", "zxids: [8, 9]", "height"],
+    ["sid,zxid,权重\n1,8,1\n2,9,2\n", "zxids: [8, 9]", "权重"],
+    ["sid,zxid,rule\n1,8,strict\n2,9,lax\n", "zxids: [8, 9]", "rule"],
+    ["sid,zxid,leader\n1,8,\n2,9,*\n", "zxids: [8, 9]", "leader"],
+    ["sid,zxid,observer\n1,8,Ann\n2,9,yes\n", "zxids: [8, 9]", "observer"],
+    ["sid,shelf\n1,3\n2,top\n", "servers: 2", "shelf"],
+    ["sid,last txn,last write\n1,8,5\n2,9,4\n", "zxids: [8, 9]", "last write"],
+    ["sid,last txn,zxid\n1,5,8\n2,4,9\n", "zxids: [8, 9]", "last txn"],
+  ])("%j is read as %j, with a note about %s", async (text, meant, heading) => {
+    expect(await read(text)).toEqual(await read(meant));
+    expect(await notesOf(text)).toContain(`"${heading}"`);
   });
 
   test.each([
-    "Server1: (myid=1, zxid=61)\nServer2: (myid=2, zxid=64) ← newest data\nServer3: (myid=3, zxid=62)",
-    "S1: zxid=8; S2: zxid=9 (newest); S3: zxid=7",
-    "sid zxid\n1 8\n2 9 ← newest data\n3 7",
-    "sid,1,2,3\nzxid,8,9 (newest),7",
-    "|sid|vote|state|\n|1|(1, 8)|up|\n|2|(2, 9) ← newest|up|\n|3|(3, 7)|up|",
-  ])("may have a remark in %j", async (text) => {
-    expect(await simulate(text)).toEqual({ leader: 2, note: expect.stringContaining("newest") });
+    ["sid,data\n1,\n2,\n", "servers: 2"],
+    ["sid,zxid,epoch\n1,8,\n2,9,\n", "zxids: [8, 9]"],
+    ["sid,zxid,rack,rack\n1,8,a,b\n2,9,c,d\n", "zxids: [8, 9]"],
+    ["sid,,zxid\n1,,8\n2,,9\n", "zxids: [8, 9]"],
+    [",sid\n0,1\n1,2\n", "servers: 2"],
+    ["sid,zxid,leader\n1,8,*\n2,9,yes\n", "zxids: [8, 9]\nleader: 2"],
+    ["sid,group,权重\n1,1,3\n2,1,\n", "servers: [{ sid: 1, group: 1, weight: 3 }, { sid: 2, group: 1 }]"],
+  ])("%j is read as %j", async (text, meant) => {
+    expect(await read(text)).toEqual(await read(meant));
   });
 
   test.each([
-    withColumn("state", "✅ up", "❌ down"),
-    withColumn("state", "follower", "❌ leader (down)"),
-    withColumn("role,status", "follower,🟢 up", "leader,🔴 down"),
-    withColumn("notes", "N/A", "❌ crashed"),
-    withColumn("role,status", "follower,up", "-,down"),
-    withColumn("observer,state", "no,up", "N/A,down"),
-    "sid,zxid\n1,8\n2,7\n3,9 (down)",
-    withColumn("备注", "", "原Leader，已宕机"),
-    `${withColumn("备注", "", "原Leader，已宕机")}谁会当选？`,
-    "sid,zxid,state\n1，8，up\n2，7,up,\n3,9，down",
-  ])("stops S3 in %j", async (table) => {
-    expect(await simulate(table)).toEqual({ leader: 1, note: "" });
+    ["sid,data\n1,8\n2,\n", 'f:1:5: the column "data" may contain zxids'],
+    ["sid,counter\n1,8\n2,9\n", 'f:1:5: the column "counter" may contain zxids'],
+    ["sid,group,height\n1,1,3\n2,1,\n", 'f:1:11: unknown field "height"; did you mean weight?'],
+    ["sid,zxid,term\n1,8,1\n2,9,spring\n", "f:3:5: term: expected an integer"],
+    ["sid,zxid,epoch\n1,8,old\n", "f:2:5: epoch: expected an integer"],
+  ])("%j is refused: %s", async (text, problem) => {
+    expect(await problemsOf(text, "f")).toEqual([expect.stringContaining(problem)]);
   });
 
   test.each([
-    "10 (hex),up",
-    "8 (epoch 2),up",
-    "2 (8),up",
-    "8 → 9,up",
-    "8 or 9,up",
-    "~~9~~,up",
-    "9,leader (crashed at noon)",
-    "9,leader (old)",
-  ])("is refused if its remark may change its value: %s", async (cells) => {
-    expect((await simulate(`sid,zxid,state\n1,8,up\n2,7,up\n3,${cells}`)).leader).toBe("refused");
+    ["a 1 under failed", "sid,failed\n1,0\n2,1\n3,0\n"],
+    ["a 0 under alive, next to a state", "sid,state,alive\n1,up,1\n2,,0\n3,up,1\n"],
+    ["a yes, next to a state", "sid,state,failed\n1,up,no\n2,,yes\n3,up,no\n"],
+    ["a mark, next to a state", "sid,state,failed\n1,up,\n2,,x\n3,up,\n"],
+    ["a star in its column", "sid,1,2,3\nfailed,,*,\n"],
+    ["a mark in a short row", "sid  zxid  failed  rack\n1    8\n2    8     x\n3    8\n"],
+    ["a mark in a full row that is not aligned", "sid zxid failed rack\n1 8\n2 0x0000000000000008 x b\n3 8\n"],
+    ["a mark in a short row of CSV", "sid,zxid,failed,rack\n1,8\n2,0x0000000000000008,x\n3,8\n"],
+  ])("only S2 is down with %s", async (_, text) => {
+    expect(formatSteps(await read(text))).toBe("start 1,3");
   });
 
-  test.each(["", "-", "N/A"])("%j among different epochs is accepted only for a server that is down", async (cell) => {
-    const table = `sid,zxid,epoch,state\n1,7,2,up\n2,8,1,up\n3,9,${cell},`;
-    expect((await simulate(`${table}up`)).leader).toBe("refused");
-    expect(await simulate(`${table}down`)).toEqual({ leader: 1, note: expect.stringContaining("assuming 2") });
-    expect(await simulate(withColumn("epoch", cell, cell))).toEqual({ leader: 3, note: "" });
-    expect((await simulate(`sid,epoch,counter\n1,2,7\n2,2,8\n3,${cell},9`)).leader).toBe("refused");
-  });
-
-  test("of an unknown epoch gets no lower epoch than its zxid has", async () => {
-    expect((await simulate("sid,zxid,epoch\n1,1:8,1\n2,2:1,-\n3,1:8,1")).note).toContain("assuming 2");
-  });
-
-  test.each(["-", "N/A"])("%s means unknown, and a note says what is assumed", async (unknown) => {
-    for (const [heading, others, note] of [
-      ["epoch", "2", "the epoch of S3 is not given; assuming 2"],
-      ["state", "up", "S3 runs"],
-      ["Node state", "up", "S3 runs"],
-      ["voting", "yes", `"${unknown}" under "voting"`],
-    ] as const) {
-      expect(await simulate(withColumn(heading, others, unknown))).toEqual({
-        leader: 3,
-        note: expect.stringContaining(note),
-      });
-    }
-    expect((await simulate(withColumn("epoch", "2", unknown), "--epoch", "5")).note).toBe("");
-    expect((await simulate(`sid,zxid,epoch,state\n1,8,1,up\n2,7,1,up\n3,${unknown},${unknown},down`)).leader).toBe(1);
-    expect(await simulate(withColumn("group,weight,role", "1,1,up", `${unknown},${unknown},observer`))).toEqual({
-      leader: 1,
-      note: "",
-    });
+  test("a mark under the next heading is no failure", async () => {
+    const text = "sid  zxid  failed  spare\n1    8\n2    9             x\n3    7\n";
+    expect(await read(text)).toEqual(await read(yaml));
   });
 });

@@ -226,3 +226,14 @@ test("text that is added to any cell is obeyed, quoted or refused, and loses no 
   });
   await fc.assert(law, sampleRuns(1000));
 });
+
+test.each([
+  "**S3** (leader)",
+  "*S3* (leader)",
+  "`S3` (leader)",
+  "__S3__（leader）",
+  "**S3 (leader)**",
+])("%s in a table is the leader", async (cell) => {
+  const stdin = `| Server | zxid |\n|--|--|\n| S1 | 9 |\n| S2 | 8 |\n| ${cell} | 9 |\n`;
+  expect((await run(["simulate", "-", "--fail", "leader"], { stdin })).out).toContain("Leader S3 fails");
+});

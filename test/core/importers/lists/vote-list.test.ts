@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
-import { problemsOf, read } from "../../scenario/helpers.ts";
+import { describe, expect, test } from "vitest";
+import { readVoteList } from "../../../../src/core/importers/lists/vote-list.ts";
+import { failure, problemsOf, read } from "../../scenario/helpers.ts";
 
 const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4, zxid: 7 }]\n";
 const withEpochs = `epoch: 1\n${plain}`;
@@ -68,4 +69,37 @@ test("an unknown numeric column is rejected if the table has no zxid column", as
   ]);
   expect(await problemsOf("sid,data,zxid\n1,8,8\n2,7,7\n", "f")).toEqual([]);
   expect(await problemsOf("sid,client port\n1,2181\n2,2181\n", "f")).toEqual([]);
+});
+
+describe("a list of votes", () => {
+  const votes = "(1, 8) (2, 9) (3, 7)";
+  const servers = [8, 9, 7].map((zxid, index) => ({ sid: index + 1, zxid }));
+
+  test.each([
+    ["3 servers:", "2 servers:"],
+    ["Three servers:", "Five servers:"],
+    ["三台服务器的投票：", "两台服务器的投票："],
+    ["The servers:", "The other servers:"],
+    ["服务器：", "宕机的服务器："],
+    ["From 1, 2, 3:", "From 1, 2, 4:"],
+    ["Server 1 votes", "Server 4 votes"],
+  ])("the words %j may be skipped, but not %j", (harmless, significant) => {
+    expect(readVoteList(`${harmless} ${votes}`, "f")?.data).toMatchObject({ servers });
+    expect(readVoteList(`${significant} ${votes}`, "f")).toBeUndefined();
+  });
+
+  test("an unclear order is refused, unless names settle it", async () => {
+    expect(await problemsOf("(1, 8, 3) (2, 9, 4)", "f")).toEqual([
+      'f:1:1: expected a header row, such as (epoch, zxid, sid), found "(1, 8, 3)"',
+    ]);
+    expect(await read("S3 (1, 8, 3) S4 (2, 9, 4)")).toEqual(await read("sid,epoch,zxid\n3,1,8\n4,2,9"));
+  });
+
+  test("may have 10000 characters, and only a text of votes is refused for having more", async () => {
+    expect(readVoteList(votes.padEnd(10_000), "f")?.data).toMatchObject({ servers });
+    expect(await failure(() => readVoteList(votes.padEnd(10_001), "f"))).toEqual([
+      expect.stringContaining("this list of votes has more than 10000 characters"),
+    ]);
+    for (const text of [`${votes} S2 crashes`, "---"]) expect(readVoteList(text.padEnd(10_001), "f")).toBeUndefined();
+  });
 });

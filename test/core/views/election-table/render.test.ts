@@ -4,11 +4,12 @@
  */
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { messages as en } from "../../../../src/core/messages/election-table.en.ts";
+import { messages } from "../../../../src/core/messages/election-table.en.ts";
 import { symbolsFor } from "../../../../src/core/render/style.ts";
 import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
 import type { Header, ResultEvent, TraceEvent, TraceLine } from "../../../../src/core/trace/format/events.ts";
 import { TraceView } from "../../../../src/core/trace/trace-view.ts";
+import { renderSlide } from "../../../../src/core/views/election-table/outputs/slide.ts";
 import { renderElectionTable } from "../../../../src/core/views/election-table/render.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
@@ -16,6 +17,8 @@ import { sample, sampleRuns } from "../../../support/tiers.ts";
 import { linesOf } from "../../explain/build-trace.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../../simulation/arbitrary.ts";
+import { allStart, logs, traceOf } from "../scripted-trace.ts";
+import { allDecide, lateS3, led, options, start, wait, write } from "./note-scripts.ts";
 
 interface Trace {
   readonly header: Header;
@@ -23,7 +26,7 @@ interface Trace {
   readonly result: ResultEvent;
 }
 
-function traceOf(lines: readonly TraceLine[]): Trace {
+function toTrace(lines: readonly TraceLine[]): Trace {
   return {
     header: lines[0] as Header,
     events: lines.slice(1, -1) as TraceEvent[],
@@ -33,8 +36,8 @@ function traceOf(lines: readonly TraceLine[]): Trace {
 
 test("a single step is described as if the scenario ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
-    const reported = { messages: en, signs: symbolsFor(false), title: "The whole story", step };
-    return renderElectionTable(new TraceView(traceOf(linesOf(cluster))), reported).filter(
+    const reported = { messages, signs: symbolsFor(false), title: "The whole story", step };
+    return renderElectionTable(new TraceView(toTrace(linesOf(cluster))), reported).filter(
       ({ kind }) => kind !== "election-table",
     );
   };
@@ -199,4 +202,33 @@ test("a server that finds no quorum next to a serving leader does not make the t
   const { out } = await run(["simulate", "--servers", "5", "--leader", "5", "--partition", "1/2,3,4,5"]);
   expect(out).toMatch(/10 s later +\(1, 0\) +FOLLOWING +FOLLOWING +FOLLOWING +LEADING/);
   expect(out).not.toMatch(/nobody|no (new )?leader/);
+});
+
+const textOf = (blocks: readonly object[]) => JSON.stringify(blocks);
+
+test("the table of one step does not repeat why a server of an earlier step lost", () => {
+  const view = traceOf(`${lateS3}; ${wait}; settled 2`);
+  expect(textOf(renderElectionTable(view, { ...options, step: 2 }))).toContain("Why not S3");
+  expect(textOf(renderElectionTable(view, { ...options, step: 3 }))).not.toContain("Why not S3");
+});
+
+test.each([
+  ["the whole run", `${wait}; ${wait}`, undefined, true],
+  ["its only step", wait, 1, true],
+  ["one of two steps", `${wait}; ${wait}`, 1, false],
+])("the title stands only above all steps: %s", (_, script, step, hasTitle) => {
+  const blocks = renderElectionTable(traceOf(script, led), { ...options, title: "A title", step });
+  expect(blocks.map(({ kind }) => kind)).toContain("election-table");
+  expect(textOf(blocks).includes("A title")).toBe(hasTitle);
+});
+
+test.each([
+  renderElectionTable,
+  renderSlide,
+])("logs explain the colon of a zxid once, and elections only in full: %#", (render) => {
+  const script = `${allStart}; S1 votes 3 {"by":"electionEpoch"}; ${allDecide}`;
+  const view = traceOf(script, { ...logs, fields: { 1: { zxid: write }, 3: { zxid: start + 1n } } });
+  expect(textOf(render(view, options)).split(messages.split(2, 1))).toHaveLength(2);
+  expect(textOf(render(view, options))).not.toContain("election 1");
+  expect(textOf(render(view, { ...options, full: true }))).toContain("round 2, election 1");
 });

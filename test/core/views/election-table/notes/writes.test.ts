@@ -3,8 +3,19 @@
  * that they succeeded.
  */
 import { expect, test } from "vitest";
+import type { WriteStatement } from "../../../../../src/core/explain/short/statements.ts";
+import { messages } from "../../../../../src/core/messages/election-table.en.ts";
+import { messages as chinese } from "../../../../../src/core/messages/election-table.zh-CN.ts";
+import {
+  describeRanges,
+  listWrites,
+  selectWriteNotes,
+} from "../../../../../src/core/views/election-table/notes/writes.ts";
+import type { StepRows } from "../../../../../src/core/views/election-table/rows/row.ts";
 import { run } from "../../../../cli/fake-io.ts";
 import { readPageData } from "../../../../teaching/page/page-data.ts";
+import { at } from "../../statements.ts";
+import { rowOf } from "../wording/helpers.ts";
 
 async function runSimulate(flags: string, files: Record<string, string> = {}): Promise<string> {
   const { out } = await run(["simulate", ...flags.split(" ")], { files });
@@ -155,4 +166,65 @@ test("a follower that keeps lost writes under the zxids of new ones is said to d
   expect(text).toContain("The writes with zxids 1:1 to 1:15 were lost");
   expect(text).toContain("S1 deletes the writes with zxids 1:4 to 1:15.");
   expect(text).toContain("The data of S1 differs from the leader's. S1 keeps the lost writes with zxids 1:1 to 1:3");
+});
+
+test.each([
+  [5n, "5"],
+  [6n, "5 and 6"],
+  [7n, messages.range("5", "7")],
+])("the writes from 5 to %s are listed as %s", (last, text) => {
+  expect(listWrites([[5n, last]], messages, String).text).toBe(text);
+});
+
+const writes = { text: "5", count: 1 };
+
+test.each([
+  ["lost", messages.lost(writes, [1], undefined, [2])],
+  ["diverged", messages.diverged(writes, [1])],
+  ["copy-deleted", messages.copyDeleted(writes, [1], [4])],
+  ["deleted", messages.deleted(writes, [1])],
+  ["undone", messages.undone(writes, 3, [2], false)],
+  ["survived", messages.survived(writes, 3, [1])],
+  ["open", messages.open(writes, [1])],
+  ["committed-lost", messages.committedLost(writes, [1])],
+  ["stays-in-tree", messages.staysInTree(writes, [1])],
+  ["comes-back", messages.comesBack(writes, 3, [1])],
+  ["caught-up", messages.sends(3, [1], writes, false)],
+] as const)("the statement '%s' has its own sentence, with each server in its role", (kind, sentence) => {
+  const servers = { sids: [1], left: [2], leader: 3, keptBy: [4] };
+  const claim = { kind, ranges: [[5n, 5n]], ...servers, doubt: undefined, byEpoch: false, isSnapshot: false } as const;
+  expect(describeRanges(claim, messages, String)).toBe(sentence);
+});
+
+test.each([
+  [[3], false],
+  [[1, 3], true],
+])("if %j had a surviving write, the new leader is called one of these servers: %s", (sids, isOneOfThem) => {
+  expect(messages.survived(writes, 3, sids).includes("one of these servers")).toBe(isOneOfThem);
+  expect(chinese.survived(writes, 3, sids).includes("其中之一")).toBe(isOneOfThem);
+});
+
+test("a catch-up of two servers keeps its note if the row of zxids shows only one", () => {
+  const statement = at({ kind: "all-caught-up", leader: 3, sids: [1, 2], most: 2 }, 0, { step: 1 }) as WriteStatement;
+  const data = [{ field: "zxid", moment: 0, values: [2n, undefined] }] as const;
+  const rows = [rowOf([{ kind: "looking" }, { kind: "looking" }], { data })];
+  expect(selectWriteNotes([statement], [{ segment: { number: 1 }, rows } as unknown as StepRows])).toEqual([statement]);
+});
+
+test("a catch-up has a note only for the last leader, and only if no row of zxids shows it", () => {
+  const sends = (leader: number, step: number) =>
+    at({ kind: "all-caught-up", leader, sids: [1], most: 2 }, 0, { step }) as WriteStatement;
+  const below = (field: "zxid" | "peerEpoch", values = [2n, undefined]) =>
+    rowOf([{ kind: "looking" }, { kind: "looking" }], { data: [{ field, moment: 0, values }] });
+  const elected = rowOf([], { cause: { kind: "elected", leader: 3 } });
+  const rowsByStep = [
+    [],
+    [rowOf([]), below("zxid")],
+    [below("peerEpoch")],
+    [elected, below("zxid")],
+    [below("zxid", [undefined, 2n])],
+  ];
+  const steps = rowsByStep.map((rows, index) => ({ segment: { number: index + 1 }, rows }) as unknown as StepRows);
+  const notes = selectWriteNotes([sends(2, 1), sends(3, 2), sends(3, 3), sends(3, 4), sends(3, 5)], steps);
+  expect(notes.map(({ step }) => step)).toEqual([3, 4, 5]);
 });

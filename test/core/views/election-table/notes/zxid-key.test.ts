@@ -1,6 +1,9 @@
 /** How a zxid is written, and where each form is explained. */
 import { describe, expect, test } from "vitest";
+import { messages } from "../../../../../src/core/messages/election-table.en.ts";
+import { ZxidKey } from "../../../../../src/core/views/election-table/notes/zxid-key.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { otherWrite, start, withZxids, wording, write } from "../note-scripts.ts";
 
 async function print(command: string, columns = 80): Promise<string> {
   return (await run([...command.split(" "), "--no-color"], { columns })).out;
@@ -112,4 +115,21 @@ describe("cells omit the epoch", () => {
     expect(text).toContain("zxid 2:2000 2:2000 2:2000 1:3000 2:1900");
     expect(text).not.toContain("omit");
   });
+});
+
+test.each<[string, bigint[], bigint[][], string[]]>([
+  ["a write", [0n], [[write], [otherWrite]], [messages.split(1, 8)]],
+  ["the start of an epoch", [0n], [[start], [write, start]], [messages.epochStart(2, "leader-and-joiners")]],
+  [
+    "a write, and then a start",
+    [0n],
+    [[write], [start]],
+    [messages.split(1, 8), messages.epochStart(2, "leader-and-joiners")],
+  ],
+  ["a write beside a bare zxid", [7n], [[7n], [write]], [messages.split(1, 8), messages.bareZxid]],
+  ["a given write", [write], [[otherWrite]], [messages.givenWrite(1, 8)]],
+  ["a given start", [start], [[start]], [messages.split(2, 0)]],
+])("the key explains each form of zxid once: %s", (_, given, shown, sentences) => {
+  const key = new ZxidKey(withZxids(...given), wording);
+  expect([...key.describeGiven(), ...shown.flatMap((zxids) => key.describeNew(zxids))]).toEqual(sentences);
 });

@@ -1,7 +1,11 @@
 /** The rows `epoch` and `zxid`, the notation, and the sentences that must agree with them. */
 import { describe, expect, test } from "vitest";
+import { findRowsOfAllSteps } from "../../../../../src/core/views/election-table/rows/build-rows.ts";
+import { addDataRows, showOrigins } from "../../../../../src/core/views/election-table/rows/data-rows.ts";
 import { run } from "../../../../cli/fake-io.ts";
 import { readPrintedTable } from "../../../referee/printed-table.ts";
+import { allVote, logs, traceOf } from "../../scripted-trace.ts";
+import { type Case, led, twoVote, wait } from "./scripts.ts";
 
 const weights = JSON.stringify({
   servers: [3, 1, 1].map((weight, at) => ({ sid: at + 1, group: 1, weight })),
@@ -238,4 +242,51 @@ describe("explain", () => {
     expect(await printFlat(`${command} --full`)).toContain("S4 not enough votes S5 not enough votes");
     expect(JSON.parse(await print(`${command} --json`)).others.at(-1)).toMatchObject({ sid: 5, criterion: "zxid" });
   });
+});
+
+test.each([
+  ["all are 0", {}, false],
+  ["one is not", { 2: { zxid: 4n } }, true],
+])("a run without events shows the zxids unless all are 0: %s", (_, fields, isShown) => {
+  const view = traceOf("", { ...led, fields });
+  expect(addDataRows(findRowsOfAllSteps(view), view)[0]?.rows[0]?.data !== undefined).toBe(isShown);
+});
+
+test.each<Case<string[]>>([
+  [
+    "a vote follows a wipe",
+    `step {"wipe":[1]}; ${wait}; S1 starts; S1 votes 3`,
+    { fields: { 1: { zxid: 4n } } },
+    ["zxid"],
+  ],
+  ["different epochs meet", `${wait}; ${allVote}`, { fields: { 3: { epoch: 2 } } }, ["peerEpoch"]],
+  ["a different epoch never votes", `${wait}; ${twoVote}`, { fields: { 3: { epoch: 2 } } }, []],
+  ["logs have different epochs", allVote, { ...logs, fields: { 3: { epoch: 2 } } }, []],
+])("the table has rows of zxids or epochs only where they are needed, and gets them once: %s", (_, script, ensemble, fields) => {
+  const view = traceOf(script, ensemble);
+  const steps = addDataRows(findRowsOfAllSteps(view), view);
+  const rows = steps.flatMap((step) => step.rows);
+  expect(rows.flatMap(({ data = [] }) => data.map(({ field }) => field))).toEqual(fields);
+  expect(showOrigins(steps, view)).toEqual(steps);
+});
+
+const getsWrites = 'S1 syncs {"leader":3,"mode":"DIFF","zxid":"0x4"}; S1 saves 3; S1 serves 3';
+const afterVotes = `${wait}; S1 starts left; S1 votes 3; S1 joins 3; ${getsWrites}`;
+const votesWithThem = "5000 S1 LOOKING left; S1 votes 1 4";
+
+test.each([
+  ["in a step without votes", `${wait}; ${getsWrites}; ${wait}`, "first step ZXIDS step"],
+  ["after votes", `${afterVotes}; ${wait}`, "first step round joined step"],
+  ["and votes with them in that step", `${afterVotes}; ${votesWithThem}`, "first step round joined ZXIDS looking"],
+  [
+    "and votes with them two steps later",
+    `${afterVotes}; ${wait}; ${wait}; ${votesWithThem}`,
+    "first step round joined ZXIDS step step looking",
+  ],
+])("a row of zxids stands where the reader needs it if S1 gets writes %s", (_, script, outline) => {
+  const view = traceOf(script, { ...led, fields: { 3: { zxid: 4n } } });
+  const rows = addDataRows(findRowsOfAllSteps(view), view).flatMap((step) => step.rows);
+  expect(rows.map(({ cause, data }) => (data ? `${cause.kind} ZXIDS` : cause.kind)).join(" ")).toBe(outline);
+  const expected = script.includes(votesWithThem) ? [4n, undefined, undefined] : [4n, 0n, 4n];
+  for (const { values } of rows.flatMap(({ data = [] }) => data)) expect(values).toEqual(expected);
 });

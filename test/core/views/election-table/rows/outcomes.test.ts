@@ -1,8 +1,11 @@
 /** Tests that each step ends with its outcome, in the table, on the slide and on the page. */
 import { expect, test } from "vitest";
+import { findSteps } from "../../../../../src/core/views/election-table/rows/select-steps.ts";
 import { run } from "../../../../cli/fake-io.ts";
 import { sampleEach } from "../../../../support/tiers.ts";
 import { readPageData } from "../../../../teaching/page/page-data.ts";
+import { type Ensemble, traceOf } from "../../scripted-trace.ts";
+import { type Case, leaves, led, split, wait, write } from "./scripts.ts";
 
 async function print(command: string, files: Record<string, string> = {}): Promise<string> {
   return (await run(command.split(" "), { files })).out;
@@ -184,4 +187,27 @@ test("a long table of another protocol states its result once", async () => {
 test("a failed server does not count towards the quorum of its side of the network", async () => {
   const rows = await printRows("--servers 5 --leader 3 --partition 1,2,3/4,5 --fail 3");
   expect(rows.at(-1)).toBe("no leader: no side of the network has a quorum");
+});
+
+const whyOf = (script: string, ensemble: Ensemble) =>
+  findSteps(traceOf(script, ensemble), { full: true })
+    .flatMap(({ rows }) => rows)
+    .flatMap(({ cause }) => (cause.kind === "no-leader" ? [cause.why?.kind ?? "other"] : []));
+
+test.each<Case<string[]>>([
+  ["too few run", `${wait}; S3 DOWN crash; S2 DOWN crash; settled`, led, ["too-few"]],
+  ["no side has a quorum", `${split}; ${leaves}; settled`, led, ["split"]],
+  ["one side has a quorum", `${split}; S3 starts left; settled`, led, ["other"]],
+  ["the step has a leader", `${wait}; settled 3`, led, []],
+  ["the step is a wipe", `${wait}; ${leaves}; step {"wipe":[3]}; settled`, led, []],
+  ["the last step is cut short", `${wait}; ${leaves}`, led, ["other"]],
+  ["it leaves a leader without a quorum", wait, { ...led, result: { leader: null } }, []],
+  ["it is truncated", `${wait}; ${leaves}`, { ...led, result: null }, []],
+  ["the first server starts", `step {"start":[1]}; S1 starts; settled; ${wait}; settled 3`, {}, []],
+  ["a wait follows its start", `${wait}; S1 starts; settled; ${wait}; settled 3`, {}, ["too-few"]],
+  ["a server starts after a leader", `step {"start":[1]}; ${leaves}; settled; ${wait}; settled 3`, led, ["other"]],
+  ["a write is refused for want of a leader", `${write}; settled`, {}, []],
+  ["it is refused for another reason", `${write}; settled`, led, ["other"]],
+])("a step ends with the row 'no leader' as it should if %s", (_, script, ensemble, reasons) => {
+  expect(whyOf(script, ensemble)).toEqual(reasons);
 });

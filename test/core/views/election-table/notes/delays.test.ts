@@ -1,0 +1,71 @@
+import { expect, test } from "vitest";
+import { sample } from "../../../../support/tiers.ts";
+import { readPrintedTable } from "../../../referee/printed-table.ts";
+import { seeds } from "../../../referee/runs.ts";
+import { print, printRandom } from "../print-table.ts";
+
+const someSeeds = sample(seeds.slice(0, 100), 15);
+
+const unwrap = (text: string) => text.replace(/\s+/g, " ");
+const timedOut = "timed out waiting for S1 (syncLimit).";
+const lostMajority = "S1 noticed that it had lost its majority.";
+
+test.each([
+  ["--pause 1", `Why 10 s later? S2 and S3 ${timedOut} Clients`],
+  ["--partition 1", `Why 10 s later? S2 and S3 ${timedOut} ${lostMajority}`],
+  ["--partition 3 --heal", `Step 1 Why 10 s later? S3 ${timedOut}`],
+  ["--fail 2,3", "Why 2 s later? S1 had lost its majority, but checked only every 2 s."],
+  ["--pause 2,3", `Why 10 s later? ${lostMajority} A leader waits 10 s for a silent follower (syncLimit).`],
+  ["--pause 2,3 --set timing.syncLimit=2", `Why 4 s later? ${lostMajority} A leader waits 4 s for a silent follower`],
+  ["--pause 1 --lang zh", "为什么是 10 秒后？S2、S3 一直等不到 S1 的消息"],
+])("a note says why servers react late to %s", async (steps, note) => {
+  expect(unwrap(await print(`--servers 3 --leader 1 ${steps}`))).toContain(note);
+});
+
+test("a second delay of the same length gets a note only if it has another cause", async () => {
+  const countNotes = async (steps: string) =>
+    (await print(`--servers 3 --leader 3 ${steps}`)).split("Why 10 s").length - 1;
+  expect(await countNotes("--pause 3 --resume 3 --pause leader")).toBe(1);
+  expect(await countNotes("--pause 1,2 --resume 1,2 --pause leader")).toBe(2);
+});
+
+test("a delay that is longer than syncLimit is explained by the leader's next check", async () => {
+  expect(unwrap(await print("--servers 3 --zxid 2,1,1 --start 1+2+3 --pause 2,3"))).toContain(
+    `Why 12 s later? ${lostMajority} A leader checks this every 2 s. A leader waits 10 s`,
+  );
+});
+
+test.each([
+  ["{ from: 2, to: 1 }", "en", "Why 10 s later? The leader timed out waiting for S2, and disconnected it."],
+  ["{ from: 2, to: 1 }, { from: 4, to: 1 }", "en", "waiting for S2 and S4, and disconnected them."],
+  ["{ from: 2, to: 1 }", "zh", "为什么是 10 秒后？Leader 一直等不到 S2 的应答，超时后断开了连接。"],
+  ["{ from: 1, to: 2 }", "en", `Why 10 s later? S2 ${timedOut}`],
+])("the note names the end of a one-way cut that timed out: %s, %s", async (links, lang, note) => {
+  const text = await print(`- --lang ${lang}`, `{ servers: 5, leader: 1, steps: [{ cut: [${links}] }] }`);
+  expect(unwrap(text)).toContain(note);
+});
+
+test("a leader that gives up is not said to have waited for its remaining follower", async () => {
+  // The pause makes S4 connect late, so that S5 times out first.
+  const steps = "{ start: all, for: 100 }, { pause: 4, for: 10 }, { fail: [1, 2, 3], for: 3000 }, { resume: 4 }";
+  const text = await print("-", `{ servers: 5, steps: [${steps}] }`);
+  expect(text).toMatch(/later: S5 {2,}down.*\n +gives up\n/);
+  expect(text).not.toContain("disconnected");
+});
+
+test("a note on a delay stands in a step with such a row, and each delay has one by then", async () => {
+  let checked = 0;
+  for (const seed of someSeeds) {
+    const { rows, notes } = readPrintedTable(await printRandom(seed, "-f markdown"), 1);
+    const findDelays = (step: number, text: string, pattern: RegExp) =>
+      text.match(pattern)?.map((delay) => `step ${step}: ${delay}`) ?? [];
+    const shown = rows.flatMap(({ step, label }) => findDelays(step, label, /^[\d.]+ s later(?!.* up)/));
+    const explained = notes.flatMap(({ step, text }) => findDelays(step, text, /[\d.]+ s later(?=\?)/));
+    const lengthOf = (delay: string) => delay.split(": ")[1];
+    const firsts = shown.filter((delay) => delay === shown.find((other) => lengthOf(other) === lengthOf(delay)));
+    expect(shown, `seed ${seed}`).toEqual(expect.arrayContaining(explained));
+    expect(explained, `seed ${seed}`).toEqual(expect.arrayContaining(firsts));
+    checked += shown.length;
+  }
+  expect(checked).toBeGreaterThan(0);
+});
