@@ -3,6 +3,8 @@
  * than the rest of the reading. So the lines wait here as bytes, and most are replaced before anyone parses them.
  */
 
+import { clientRejectedWords } from "../patterns/replication-errors.ts";
+
 /** Guards against text that only looks as if each line came from another container. */
 const maxContainers = 100;
 const newline = 10;
@@ -13,27 +15,42 @@ export interface DeferredEnd {
   readonly lastNumber: number;
 }
 
+/** The ends of one container that are still needed. */
+interface KeptEnds {
+  /** Shows since when the container's log covers the time. */
+  readonly first: DeferredEnd;
+  /** Needed if `last` is near the start of a part, and so has only a few lines. */
+  readonly previous: DeferredEnd | undefined;
+  readonly last: DeferredEnd;
+  /** The latest with a rejected client. Without it, a server that then logs only probes would seem to serve. */
+  readonly rejecting: DeferredEnd | undefined;
+}
+
 export class DeferredEnds {
-  readonly #byPrefix = new Map<string, DeferredEnd[]>();
+  readonly #byPrefix = new Map<string, KeptEnds>();
 
   get isFull(): boolean {
     return this.#byPrefix.size >= maxContainers;
   }
 
-  /**
-   * Two older ends of the container stay. The first shows since when its log covers the time. The previous one is
-   * needed if `end` is near the start of a part, and so has only a few lines.
-   */
   add(prefix: string, end: DeferredEnd): void {
-    const ends = this.#byPrefix.get(prefix) ?? [];
-    if (ends.length === 3) ends.splice(1, 1);
-    this.#byPrefix.set(prefix, [...ends, end]);
+    const kept = this.#byPrefix.get(prefix);
+    const hasRejection = clientRejectedWords.some((word) => end.bytes.includes(word));
+    this.#byPrefix.set(prefix, {
+      first: kept?.first ?? end,
+      previous: kept?.last,
+      last: end,
+      rejecting: hasRejection ? end : kept?.rejecting,
+    });
   }
 
   /** Removes all ends, and returns their lines in the order of the log. Ends may overlap, but no line comes twice. */
   takeLines(): { bytes: Buffer; number: number }[] {
+    const ends = [...this.#byPrefix.values()]
+      .flatMap(({ first, previous, last, rejecting }) => [first, previous, last, rejecting])
+      .filter((end) => end !== undefined);
     const byNumber = new Map<number, Buffer>();
-    for (const { bytes, lastNumber } of [...this.#byPrefix.values()].flat())
+    for (const { bytes, lastNumber } of ends)
       for (const [above, line] of splitLines(bytes).reverse().entries()) byNumber.set(lastNumber - above, line);
     this.#byPrefix.clear();
     return [...byNumber].map(([number, bytes]) => ({ bytes, number })).sort((a, b) => a.number - b.number);
