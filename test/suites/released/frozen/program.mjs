@@ -93,3 +93,8 @@ assert.equal((await run({ servers: 3, leader: 3, steps: [{ pause: ["leader"] }] 
 // Since 1.4
 const leaderReturns = simulate({ servers: 3, steps: [{ stop: "leader" }, { start: "leader" }] });
 assert.deepEqual([leaderReturns.leader, leaderReturns.servers[2].state], [2, "FOLLOWING"]);
+
+// Since 1.14
+const leaderFails = { servers: 5, steps: [{ start: "all" }, { fail: "leader" }] };
+const readFirst = await run(await readScenario(JSON.stringify(leaderFails), "roles.json"), { protocol: "curator" });
+assert.equal(readFirst.result.leader, (await run(leaderFails, { protocol: "curator" })).result.leader);

@@ -185,3 +185,6 @@ const tableRow: All.ElectionTableDocumentRow | undefined = tableDocument.rows[0]
 export const tableRound: number | null | undefined = tableRow?.round;
 export const tableCells: readonly All.ElectionTableDocumentCell[] | undefined = tableRow?.servers;
 export const tableCounts: readonly All.ElectionTableDocumentCount[] | undefined = tableRow?.counts;
+
+// Since 1.14.0
+export const firstZxid: string | undefined = tableDocument.initial?.[0]?.zxid;
