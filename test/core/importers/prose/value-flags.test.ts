@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
+import { run } from "../../../cli/fake-io.ts";
 
 test("an epoch for only some servers is refused, and not dropped", async () => {
   const stdin = "Three servers. S1 has epoch 2.";

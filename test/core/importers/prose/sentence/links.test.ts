@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
-import { flagsOf } from "./helpers.ts";
+import { run } from "../../../../cli/fake-io.ts";
+import { flagsOf } from "../../helpers.ts";
 
 const led = "Three servers. S3 leads.";
 

@@ -1,8 +1,8 @@
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
-import { problemsOf, read } from "../scenario/helpers.ts";
-import { flagsOf } from "./helpers.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
+import { problemsOf, read } from "../../scenario/helpers.ts";
+import { flagsOf } from "../helpers.ts";
 
 sampleEach([
   ["三台服务器，zxid依次为3、2、1。", "--servers 3 --zxid 3,2,1"],

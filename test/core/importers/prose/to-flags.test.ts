@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
+import { run } from "../../../cli/fake-io.ts";
 
 const story = "Five servers start one by one. The leader crashes.";
 

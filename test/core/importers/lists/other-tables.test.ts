@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
-import { problemsOf, read } from "../scenario/helpers.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
+import { problemsOf, read } from "../../scenario/helpers.ts";
 
 async function simulate(stdin: string, ...flags: string[]) {
   const { code, out, err } = await run(["simulate", "-", "--json", ...flags], { stdin });

@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { sampleRuns } from "../../support/tiers.ts";
-import { read } from "../scenario/helpers.ts";
-import { flagsOf } from "./helpers.ts";
+import { sampleRuns } from "../../../../support/tiers.ts";
+import { read } from "../../../scenario/helpers.ts";
+import { flagsOf } from "../../helpers.ts";
 
 const english = {
   marks: [", ", ". "],

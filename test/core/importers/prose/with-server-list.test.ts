@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
-import { sampleEach, slowTest } from "../../support/tiers.ts";
-import { problemsOf, read } from "../scenario/helpers.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
+import { problemsOf, read } from "../../scenario/helpers.ts";
 
 const list = "S1 (1, 8), S2 (2, 9), S3 (3, 9)";
 const plainScenario = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }]\n";

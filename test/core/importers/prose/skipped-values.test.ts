@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
+import { run } from "../../../cli/fake-io.ts";
 
 async function notesOn(stdin: string, ...options: string[]): Promise<string[]> {
   const { code, err } = await run(["simulate", "-", ...options], { stdin });

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
-import { read } from "../../scenario/helpers.ts";
-import { flagsOf } from "../helpers.ts";
+import { read } from "../../../scenario/helpers.ts";
+import { flagsOf } from "../../helpers.ts";
 
 test.each([
   ["Five servers. S5 is the leader. Stop the S1, S2 containers.", "--fail 1,2"],

@@ -1,9 +1,9 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
-import { InputError, readScenario } from "../../../src/index.ts";
-import { seededBy } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
+import { InputError, readScenario } from "../../../../src/index.ts";
+import { seededBy } from "../../../support/property-runs.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
 import { type Story, stories } from "./stories.ts";
 
 async function read(text: string): Promise<Cluster | InputError> {

@@ -1,10 +1,10 @@
 import { expect, test } from "vitest";
-import { flagExample } from "../../../src/core/errors/error-catalog.ts";
-import { readDescription } from "../../../src/core/importers/read-scenario-text.ts";
-import { findNotice } from "../../../src/core/scenario/model/import-notice.ts";
-import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
-import { problemsOf } from "../scenario/helpers.ts";
+import { flagExample } from "../../../../src/core/errors/error-catalog.ts";
+import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
+import { findNotice } from "../../../../src/core/scenario/model/import-notice.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
+import { problemsOf } from "../../scenario/helpers.ts";
 
 test.each([
   ["配置了三台服务器。3号一直没启动。只启动了1号和2号，谁是leader？", "只启动了1号和2号", "--servers 3 --start 1+2"],

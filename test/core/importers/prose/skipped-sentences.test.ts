@@ -1,12 +1,12 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { InputError } from "../../../src/core/errors/input-error.ts";
-import { readDescription } from "../../../src/core/importers/read-scenario-text.ts";
-import { findNotice } from "../../../src/core/scenario/model/import-notice.ts";
-import { run } from "../../cli/fake-io.ts";
-import { sampleRuns } from "../../support/tiers.ts";
-import { problemsOf } from "../scenario/helpers.ts";
-import { flagsOf } from "./helpers.ts";
+import { InputError } from "../../../../src/core/errors/input-error.ts";
+import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
+import { findNotice } from "../../../../src/core/scenario/model/import-notice.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+import { problemsOf } from "../../scenario/helpers.ts";
+import { flagsOf } from "../helpers.ts";
 
 const led = "Five servers. S3 is the leader.";
 const table = "sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\n";

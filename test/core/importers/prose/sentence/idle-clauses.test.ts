@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
-import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
-import { findNotice } from "../../../../src/core/scenario/model/import-notice.ts";
-import { run } from "../../../cli/fake-io.ts";
+import { readDescription } from "../../../../../src/core/importers/read-scenario-text.ts";
+import { findNotice } from "../../../../../src/core/scenario/model/import-notice.ts";
+import { run } from "../../../../cli/fake-io.ts";
 
 async function listSkipped(text: string): Promise<string[]> {
   const { notices } = await readDescription(text, "f");
