@@ -38,6 +38,20 @@ describe("three quick restarts of one server", () => {
     expect(await seriesIn({ 1: [...loop, works(65)], 3: leaderUntil(65) })).toEqual(["resolved S1: 4 starts"]);
   });
 
+  test.each([
+    ["before", [3000, 3010, 3020]],
+    ["after", [day, day + 10, day + 20, day + 1800]],
+  ])("are resolved as soon, although the server also started long %s them", async (_, times) => {
+    const end = Math.max(...times) + 60;
+    const logs = { 1: [...follower(1, ...times), works(end)], 3: leaderUntil(end) };
+    expect(await seriesIn(logs)).toEqual(["resolved S1: 3 starts"]);
+  });
+
+  test("are still an error if they have just followed a long run", async () => {
+    const logs = { 1: follower(1, 3000, 3010, 3020), 3: leaderUntil(3025) };
+    expect(await seriesIn(logs)).toEqual(["error S1: 3 starts"]);
+  });
+
   test.each<[string, Record<number, LogEntry[]>]>([
     ["there is no other log", {}],
     ["the other log ends before the last restart", { 3: leaderUntil(25) }],
