@@ -35,6 +35,7 @@ describe("a request thread that died four times", () => {
     ["the server has not served since", [...firstThree, ...diesOnLoss(240), ...looks(241, 1)]],
     ["its death ended the role each time", thenRejoins(diesByItself, 60, 120, 180, 240)],
     ["its death ended the role once", [...thenRejoins(diesByItself, 30), ...firstThree]],
+    ["it once died long after the loss", [...firstThree, losesLeader(240), dies(270), ...rejoins(271, 1, 3)]],
     ["it once died in the next role", [...firstThree, ...thenRejoins(diesByItself, 183)]],
   ])("is an error if %s", async (_, entries) => {
     expect(await deadThreadsIn(...entries)).toMatchObject([{ severity: "error", count: 4 }]);

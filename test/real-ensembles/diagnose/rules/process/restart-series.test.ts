@@ -28,6 +28,10 @@ describe("three quick restarts of one server", () => {
     expect(await seriesIn({ 1: loop, 3: leaderUntil(35) })).toEqual(["error S1: 4 starts"]);
   });
 
+  test("stay an error if a second server was restarted twice meanwhile", async () => {
+    expect(await seriesIn({ 1: loop, 2: follower(2, 15, 25), 3: leaderUntil(35) })).toEqual(["error S1,2: 7 starts"]);
+  });
+
   test("count even if the first process began long before", async () => {
     const logs = { 1: follower(1, day, day + 10, day + 20), 3: leaderUntil(day + 25) };
     expect(await seriesIn(logs)).toEqual(["error S1: 3 starts"]);
@@ -57,6 +61,10 @@ describe("three quick restarts of one server", () => {
     ["the other log ends before the last restart", { 3: leaderUntil(25) }],
     ["the other log begins after the first restart", { 2: [...rejoins(15, 2, 3), works(35)] }],
     ["the other server was restarted meanwhile", { 2: [...follower(2, 25), works(35)] }],
+    [
+      "the other log is an excerpt",
+      { 2: [...follower(2, 25), ...rejoins(35, 2, 3)].filter(([, text]) => text.startsWith("Peer state changed")) },
+    ],
     ["the other log has only warnings", { 3: [5, 35].map((at) => [at, "Unable to read additional data from client"]) }],
   ])("are a note if %s", async (_, others) => {
     expect(await seriesIn({ 1: loop, ...others })).toEqual(["note S1: 4 starts"]);

@@ -45,6 +45,12 @@ describe("the fix for a follower that cannot synchronize within initLimit", () =
     expect(fixOf(diagnosis, "zh-CN")).toMatch(/服务会中断.*不要等待 S1。\n然后重启 S1。$/);
   });
 
+  test("does not wait for a follower that counts as joined during another attempt", async () => {
+    const diagnosis = await diagnoseDrops();
+    const service = { ...diagnosis.service, following: [1, 2] };
+    expect(fixOf({ ...diagnosis, service })).toContain("do not wait for S1");
+  });
+
   test("warns of no outage if the quorum has a server to spare", async () => {
     const running = [1, 2, 3, 4, 5];
     const situation = { ...unknownSituation, running, spare: running, isCertain: true };
