@@ -24,7 +24,13 @@ import {
 import type { EnvFiles } from "./env-files.ts";
 import { hasPlaceholder } from "./env-variables.ts";
 import { type ImageVersion, isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
-import { mayHoldConfig, parsePortMappings, parsePublishedPorts, suppliesConfig } from "./ports-and-volumes.ts";
+import {
+  listConfigSources,
+  mayHoldConfig,
+  parsePortMappings,
+  parsePublishedPorts,
+  suppliesConfig,
+} from "./ports-and-volumes.ts";
 
 /** The names that a container can resolve, or "untold" if the input does not show them all. */
 export type Neighbours = readonly string[] | "untold";
@@ -41,6 +47,8 @@ export interface ComposeServer extends ContainerServer {
   readonly forwarded?: ReadonlyMap<number, number>;
   /** The container may get more settings, as from a mounted file or a start command. */
   readonly isOpen?: true;
+  /** The paths on the host of the zoo.cfg files that it mounts. An empty path is unknown. */
+  readonly configSources?: readonly string[];
   /** The number of replicas. For a global Swarm service, 2 stands for "more than one". */
   readonly copies: number;
   readonly version: ImageVersion | undefined;
@@ -98,6 +106,8 @@ export async function readCompose(
       copies: task === undefined ? countReplicas(fields) : 1,
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
+      // An entry of `configs` has only a name.
+      configSources: suppliesConfig(fields["configs"]) ? [""] : listConfigSources(fields["volumes"]),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.definitionLine }),

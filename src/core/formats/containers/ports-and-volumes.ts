@@ -30,10 +30,17 @@ const configFile = /\/(?:zoo\.cfg|zookeeper\.properties\.template)$/;
 
 /** If so, the image does not generate a zoo.cfg. */
 export function suppliesConfig(volumes: unknown): boolean {
-  return (Array.isArray(volumes) ? volumes : []).some((volume) => {
+  return listConfigSources(volumes).length > 0;
+}
+
+/** The paths on the host of the files that the volumes mount as zoo.cfg, alone or with their folder. */
+export function listConfigSources(volumes: unknown): string[] {
+  return (Array.isArray(volumes) ? volumes : []).flatMap((volume) => {
     const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(volume)) ?? [];
     const { source = from, target = to } = fieldsOf(volume);
-    return configFile.test(String(target)) || (/\/conf\/?$/.test(String(target)) && /[./~$\\]/.test(String(source)));
+    if (configFile.test(String(target))) return [String(source)];
+    const isConfigFolder = /\/conf\/?$/.test(String(target)) && /[./~$\\]/.test(String(source));
+    return isConfigFolder ? [`${source}/zoo.cfg`] : [];
   });
 }
 
