@@ -33,10 +33,10 @@ export function parseBlocks(commands: readonly WrittenCommand[]): Statement[] {
   return new BlockParser(commands).parseUntil(() => false);
 }
 
-/** A shell stops with a syntax error at such an `if`. */
+/** A shell stops with a syntax error at such an `if`. A lone `if` or `then` may be a word in a here-document. */
 export function lacksFi(commands: readonly WrittenCommand[]): boolean {
   const count = (word: RegExp) => commands.filter(startsWith(word)).length;
-  return count(/^then$/) > count(/^(?:fi|elif)\b/);
+  return count(/^if$/) > count(/^fi\b/) && count(/^then$/) > count(/^(?:fi|elif)\b/);
 }
 
 /** In the order of the text. */

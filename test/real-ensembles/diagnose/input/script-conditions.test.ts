@@ -102,6 +102,8 @@ test.each([
   ["a cleanup before and after", `docker rm -f $(docker ps -aq)\n${duplicates}\ndocker rm -f zk1 zk2 zk3`],
   ["docker rm on the next host", `for host in a b; do\nssh $host docker rm -f zk\nssh $host ${start("", 1)}\ndone`],
   ["a list that an argument may replace", `[ -n "$1" ] && LIST=$1\n${start(7)}`],
+  ["a default id that an argument may replace", `ID=\${1:-7}\n${start(1, "$ID")}`],
+  ["a sourced file", `ID=7\nsource common.sh\n${start(1, "$ID")}`],
   ["a branch for each host, if each has the fault", `case $1 in\na) ${start(7)};;\nb) ${start(8)};;\nesac`],
 ])("%s does not excuse a fault", async (_, commands) => {
   expect((await diagnose(`${list}\n${commands}`)).code).toBe(1);
@@ -138,9 +140,17 @@ test.each([
   ["tries a command again", `for attempt in 1 2 3; do\n${start(1)} && break\ndone`],
   ["chooses other options", `A=""; B=-i\n[ -n "$1" ] && A="-e X=1"\n[ -n "$2" ] && B=-t\n${start(1, 1, "$A $B")}`],
   ["has a default id", `ID=1\n[ -n "$1" ] && ID=$1\n${start(1, "$ID")}`],
+  ["names its variable in a prompt", `id=1\nread -rp "Start the server with id $id? " answer\n${start(1, "$id")}`],
+  ["reuses its variable in a function", `id=1\nstop() { for id in 1 2; do :; done; }\n${start(1, "$id")}\nstop`],
+  ["writes a note with the word then", `${start(1)}\ncat > notes.txt <<EOF\nWait,\nthen connect.\nEOF`],
   ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
+});
+
+test.each(["change", "prepare"])("an id that the function %s changes gets no answer", async (call) => {
+  const functions = "prepare() { change; }\nchange() { ID=7; }";
+  expect((await diagnose(`${list}\nID=1\n${functions}\n${call}\n${start(1, "$ID")}`)).code).toBe(2);
 });
 
 test("a script that lacks a fi gets no answer", async () => {
