@@ -118,6 +118,7 @@ test.each([
   ["its id is a placeholder", `ID=0\nwhile getopts i: o; do ID=$OPTARG; done\n${start(2, "$ID")}\n${start(1)}`, 4],
   ["one branch gives it an unlisted id", `if [ $H = a ]; then ID=1; else ID=7; fi\n${start(1, "$ID")}`, 3],
   ["its function is called again", `up() {\n${start("$1", 1)}\n}\nup a\nup b`, 3],
+  ["break may skip its next turn", `for attempt in 1 2 3; do\n${start(1)} && break\ndone`, 3],
   ["its loop has unknown turns", `for host in $HOSTS; do\n${start("$host", 1)}\ndone`, 3],
   ["its list is in an env file", "docker run -e ZOO_MY_ID=1 --env-file zk.env zookeeper:3.9", 2],
 ])("the report is inconclusive, and names the line of a command, if %s", async (_, commands, line) => {
@@ -137,7 +138,6 @@ test.each([
 test.each([
   ["chooses the id by host", `ID=0\ncase $H in\na) ID=1;;\nb) ID=2;;\n*) exit 1;;\nesac\n${start(1, "$ID")}`],
   ["starts only the missing containers", [1, 2, 3].map((id) => `docker start zk${id} || ${start(id)}`).join("\n")],
-  ["tries a command again", `for attempt in 1 2 3; do\n${start(1)} && break\ndone`],
   ["chooses other options", `A=""; B=-i\n[ -n "$1" ] && A="-e X=1"\n[ -n "$2" ] && B=-t\n${start(1, 1, "$A $B")}`],
   ["has a default id", `ID=1\n[ -n "$1" ] && ID=$1\n${start(1, "$ID")}`],
   ["names its variable in a prompt", `id=1\nread -rp "Start the server with id $id? " answer\n${start(1, "$id")}`],
