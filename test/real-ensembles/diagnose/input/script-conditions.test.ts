@@ -148,9 +148,13 @@ test.each([
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
 });
 
-test.each(["change", "prepare"])("an id that the function %s changes gets no answer", async (call) => {
-  const functions = "prepare() { change; }\nchange() { ID=7; }";
-  expect((await diagnose(`${list}\nID=1\n${functions}\n${call}\n${start(1, "$ID")}`)).code).toBe(2);
+test.each([
+  `change\n${start(1, "$ID")}`,
+  `time change\n${start(1, "$ID")}`,
+  `prepare() { change; }\nprepare\n${start(1, "$ID")}`,
+  `while read -r host; do\n${start(1, "$ID")}\nchange\ndone`,
+])("an id that a function changes gets no answer in %j", async (commands) => {
+  expect((await diagnose(`${list}\nID=1\nchange() { ID=7; }\n${commands}`)).code).toBe(2);
 });
 
 test("a script that lacks a fi gets no answer", async () => {
