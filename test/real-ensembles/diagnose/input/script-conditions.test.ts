@@ -143,6 +143,7 @@ test.each([
   ["names its variable in a prompt", `id=1\nread -rp "Start the server with id $id? " answer\n${start(1, "$id")}`],
   ["reuses its variable in a function", `id=1\nstop() { for id in 1 2; do :; done; }\n${start(1, "$id")}\nstop`],
   ["writes a note with the word then", `${start(1)}\ncat > notes.txt <<EOF\nWait,\nthen connect.\nEOF`],
+  ["has a local variable of the same name", `id=1\nclean() { local id=$1; }\nclean 2\n${start(1, "$id")}`],
   ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
