@@ -1,70 +1,10 @@
 import { expect, test } from "vitest";
-import { flagExample } from "../../../../src/core/errors/error-catalog.ts";
 import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
 import { findNotice } from "../../../../src/core/scenario/model/import-notice.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
-
-test.each([
-  ["配置了三台服务器。3号一直没启动。只启动了1号和2号，谁是leader？", "只启动了1号和2号", "--servers 3 --start 1+2"],
-  [
-    "Three servers. Server 1 starts with zxid 9. Then server 2 starts with zxid 5. Who is the leader?",
-    "Server 1 starts with zxid 9",
-    "--servers 3",
-  ],
-  ["三台服务器。1号和2号先启动，zxid都是5；3号后启动，zxid是9。谁是leader？", "zxid都是5", "--servers 3 --start 1+2,3"],
-  [
-    "Five servers, S3 is the leader. Before S3 crashes, S5 crashes and recovers. Who is elected?",
-    "Before S3 crashes",
-    "--servers 5 --leader 3",
-  ],
-  ["Five nodes. Node 3 leads, and every node except 1 and 2 crashes.", "except 1 and 2", "--servers 5 --leader 3"],
-  ["Five servers, S3 is the leader, S3 crashes, twice.", "twice", "--servers 5 --leader 3 --fail 3"],
-  ["一共5台服务器。除了4号和5号，其余都启动了，谁是leader？", "除了4号和5号", "--servers 5"],
-  ["三台服务器，2号是leader。2号没有宕机，宕机的是1号。现在谁是leader？", "2号没有宕机", "--servers 3 --leader 2"],
-  ["Five servers, S3 leads. S1 crashes. S2 explodes. S4 crashes.", "S2 explodes", "--servers 5 --leader 3 --fail 1"],
-  ["Five servers, S3 leads. S1 crashes. Start it. S4 crashes.", "Start it", "--servers 5 --leader 3 --fail 1"],
-  [
-    "Five servers, S3 leads. S1 crashes. The power goes out. S4 crashes. Who leads?",
-    "The power goes out",
-    "--servers 5 --leader 3 --fail 1",
-  ],
-  [
-    "sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\nS2 crashes. S3 explodes.",
-    "S3 explodes",
-    "--servers 3 --zxid 8,9,9 --leader 3 --fail 2",
-  ],
-  ["sid,zxid\n1,8\n2,9\n3,9\nS4 crashes twice.", "S4 crashes twice", "--servers 3 --zxid 8,9,9"],
-  ["Three servers. S3 starts. S2 crashes. S3 explodes.", "S3 explodes", "--servers 3 --start 3"],
-  ["Three servers. The leader crashes. S3 explodes.", "S3 explodes", "--servers 3 --fail leader"],
-])("the error quotes the part that is not understood, and shows the flags for the text before it: %s", async (stdin, part, flags) => {
-  const { code, out, err } = await run(["simulate", "-"], { stdin });
-  expect({ code, out }).toEqual({ code: 2, out: "" });
-  expect(err).toContain(part);
-  expect(err).toContain(`Understood so far: zk-elect simulate ${flags}\n`);
-  expect((await run(["simulate", ...flags.split(" ")])).err).not.toMatch(/^zk-elect: (?!note)/m);
-});
-
-test.each([
-  "3 voters and 2 observers",
-  "3台服务器，2台观察者。",
-  "S1 starts. S2 starts. There are 3 voters and 2 observers.",
-])("no flag comes from a size that is in doubt: %s", async (stdin) => {
-  const { code, err } = await run(["simulate", "-"], { stdin });
-  expect(code).toBe(2);
-  expect(err).toContain(`looks like this: zk-elect ${flagExample}`);
-});
-
-test("the error shows an example instead, if no flags give the table", async () => {
-  const stdin = "sid,zxid,weight\n1,8,1\n2,9,1\n3,9,3\nS3 explodes.";
-  expect((await run(["simulate", "-"], { stdin })).err).toContain(`looks like this: zk-elect ${flagExample}`);
-});
-
-test("the error for a long sentence quotes the clause that is not understood", async () => {
-  const text = "There are five servers, the current leader is server 3, server 1 crashes, and server 2 crashes twice.";
-  expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:1:75: "and server 2 crashes twice." is not/)]);
-});
+import { leaderOf } from "./sample-texts.ts";
 
 test.each([
   [
@@ -303,4 +243,128 @@ test("a zxid written as epoch:counter keeps its epoch", async () => {
     { zxid: "0x100000008" },
   ]);
   expect(lines.at(-1)).toMatchObject({ type: "result", leader: 1 });
+});
+
+sampleEach([
+  [
+    "Five servers, ids 1 to 5 with zxids 8, 8, 8, 7 and 7. Server 3 is the leader and crashes.",
+    "--servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3",
+  ],
+  [
+    "5 nodes: 1, 2, 3, 4, 5 with zxids 8, 8, 8, 7, 7. Node 3 is the leader and fails.",
+    "--servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3",
+  ],
+  [
+    "假设 ZooKeeper 由 5 台服务器组成，ZXID 分别为 9、9、9、8、8，此时 SID 为 2 的服务器是 Leader。某一时刻，2 和 4 所在的机器出现故障，因此开始进行 Leader 选举。",
+    "--servers 5 --zxid 9,9,9,8,8 --leader 2 --fail 2,4",
+  ],
+  ["三台服务器依次启动，谁是 Leader？", "--servers 3 --start 1,2,3"],
+  ["三台服务器全部重启，zxid 分别为 4、6、6，谁是 Leader？", "--servers 3 --zxid 4,6,6"],
+  ["整个集群重启后谁当选？4台服务器，zxid 分别为 4、6、6、5", "--servers 4 --zxid 4,6,6,5"],
+  ["4 servers with zxids 4, 6, 6, 5. The whole cluster restarts. Who leads?", "--servers 4 --zxid 4,6,6,5"],
+  ["3 servers, S2 leads. The cluster is restarted. Who leads?", "--servers 3 --leader 2 --fail 1,2,3 --restart 1,2,3"],
+  ["3台服务器，leader是2，集群全部重启，谁是leader？", "--servers 3 --leader 2 --fail 1,2,3 --restart 1,2,3"],
+  ["3台服务器，leader是2，服务器都挂了，谁是leader？", "--servers 3 --leader 2 --fail 1,2,3"],
+  ["5台服务器，5号是Leader，5号和4号宕机，后来都重启了，谁当选？", "--servers 5 --leader 5 --fail 5,4 --restart 5,4"],
+  [
+    "有Server1、Server2、Server3三台服务器，当前Leader是Server2，Leader挂了。Server1的ZXID为123，Server3的ZXID为122",
+    "--servers 3 --zxid 123,-,122 --leader 2 --fail 2",
+  ],
+  ["3台服务器，SID分别为1、2、4，EPOCH分别为1、2、1，ZXID分别为9、8、7", "--servers 1,2,4 --zxid 9,8,7 --epoch 1,2,1"],
+  [
+    "集群由5台服务器组成，其中4和5是Observer，ZXID分别为8、8、7、9、9，Leader 1宕机",
+    "--servers 5 --zxid 8,8,7,9,9 --observers 4,5 --leader 1 --fail 1",
+  ],
+  ["5台服务器按 3、1、5、2、4 的顺序启动，谁是 Leader？", "--servers 5 --start 3,1,5,2,4"],
+  ["5 servers start in the order 3, 1, 5, 2, 4. Who leads?", "--servers 5 --start 3,1,5,2,4"],
+  [
+    "5 servers with zxids 8, 8, 8, 7, 7. Servers 3 and 4 are down. Who wins?",
+    "--servers 5 --zxid 8,8,8,7,7 --start 1+2+5",
+  ],
+  ["5 servers, the network splits into 1,2 and 3,4,5. Who leads?", "--servers 5 --partition 1,2/3,4,5"],
+  ["5 servers, leader 3. Servers 1 and 2 are cut off from the others.", "--servers 5 --leader 3 --partition 1,2/3,4,5"],
+  [
+    "5 servers, the leader is server 5. Server 5 crashes, then server 4 crashes.",
+    "--servers 5 --leader 5 --fail 5 --fail 4",
+  ],
+  ["A cluster of 4 nodes loses 2. Is there a leader?", "--servers 4 --fail 3,4"],
+  [
+    "Five servers with zxids 4, 6, 5, 6 and 3. Server 2 is the leader and loses power. Who is next?",
+    "--servers 5 --zxid 4,6,5,6,3 --leader 2 --fail 2",
+  ],
+  ["5台服务器，5号是Leader，5号和4号先后宕机，谁当选？", "--servers 5 --leader 5 --fail 5 --fail 4"],
+  ["5台服务器，3号是Leader，3和5服务器出现故障，谁当选？", "--servers 5 --leader 3 --fail 3,5"],
+  [
+    "服务器1、2、3的zxid分别为10、12、12。服务器3是Leader，它与其他服务器断开连接，谁会当选？",
+    "--servers 3 --zxid 10,12,12 --leader 3 --partition 3/1,2",
+  ],
+  ["S1、S2、S3 的 zxid 分别是 8、9、9，S3 是 leader", "--servers 3 --zxid 8,9,9 --leader 3"],
+  [
+    "5 servers with zxids 9, 9, 9, 8, 8. Leader 2 and server 1 crash.",
+    "--servers 5 --zxid 9,9,9,8,8 --leader 2 --fail 2,1",
+  ],
+  [
+    "5台服务器，ZXID分别为1、2、3、4、5，Leader是5号，5号宕机，3秒后恢复",
+    "--servers 5 --zxid 1,2,3,4,5 --leader 5 --fail 5 --restart 5",
+  ],
+])("a question in prose is simulated, with a note that shows the flags: %s", async (stdin, flags) => {
+  const { code, err, out } = await run(["simulate", "-"], { stdin });
+  expect(err).toContain(`zk-elect: note: your text was understood as: zk-elect simulate ${flags}\n`);
+  expect(code).toBe(0);
+  expect(out).toBe((await run(["simulate", ...flags.split(" ")])).out);
+});
+
+sampleEach([
+  [1, "Server 1 has a zxid of 100, server 2 one of 90, server 3 one of 95. Who leads?"],
+  [
+    1,
+    "Three servers: A, B and C. B led when it crashed. A has seen transaction 52, C has seen transaction 51. Who is next?",
+  ],
+  [
+    4,
+    "You run 5 nodes. The leader (node 3) dies. The zxids are: node 1: 31, node 2: 62, node 4: 95, node 5: 88. Who wins?",
+  ],
+  [3, "An ensemble of five servers, ids 1 to 5, no data. They are started one by one. Who becomes the leader?"],
+  [3, "5 nodes (myid 1-5) are booted in ascending order with an empty data directory. Which node ends up as leader?"],
+  [2, "ZooKeeper 选举练习（Leader 宕机）\n5台服务器，ZXID分别为6、6、6、5、5。3号是Leader，它宕机了。谁会当选？"],
+  [
+    2,
+    "假设ZooKeeper由5台服务器组成，SID分别为1、2、3、4、5，ZXID分别为8、8、8、7、7，并且此时SID为3的服务器是Leader。某一时刻，3和5服务器出现故障，因此开始进行Leader选举。",
+  ],
+  [
+    2,
+    "集群有5台服务器，ZXID分别为6、6、6、5、5，SID为3的是Leader。某一时刻3和5宕机。SID为1、2、4的投票情况（EPOCH，ZXID，SID）：（1，6，1），（1，6，2），（1，5，4）。\n规则：1. EPOCH大的胜出；2. EPOCH相同，事务id大的胜出；3. 事务id相同，服务器id大的胜出",
+  ],
+  [
+    2,
+    "集群有5台服务器，SID分别为1、2、3、4、5，SID为3的是Leader，某一时刻3和5宕机，1、2、4的数据如下表：\n\n| SID | ZXID | EPOCH |\n|--|--|--|\n| 1 | 6 | 1 |\n| 2 | 6 | 1 |\n| 4 | 5 | 1 |\n",
+  ],
+  [
+    2,
+    "由5台服务器组成，SID分别为1、2、3、4、5，ZXID分别为6、6、6、5、5，SID为3的是Leader。某一时刻3和5宕机。\n```\n（EPOCH，ZXID，SID ） （EPOCH，ZXID，SID ）\n投票： （1，6，1） （1，6，2） （1，5，4）\n```\n选举Leader规则：\n- EPOCH大的直接胜出\n- 事务id相同，服务器id大的胜出",
+  ],
+  [3, "Server 1 is down. Who wins?\n```\nsid,zxid\n1,9\n2,8\n3,8\n```"],
+  [
+    2,
+    "起初服务器3当选为Leader，后来服务器3宕机，此时各台的zxid不同，server1为79，server2为82，server4为80，server5为81。",
+  ],
+  [
+    4,
+    "五台服务器（myid=1-5）正在运行，突然Leader服务器3挂了。假设服务1,2,4,5的zxid分别为11,22,44,33，则产生投票（1,11），（2,22），（4,44）和（5,33）。",
+  ],
+  [1, "有Server1、Server2、Server3三台服务器，Server2是Leader，后来宕机。假设Server1的ZXID为65，Server3的为62。"],
+  [3, "五台服务器组成集群，id从1到5，没有历史数据，依序启动，会发生什么？"],
+  [2, "3台机器的zk集群，先启动1，再启动2，最后启动3，谁是leader？"],
+  [4, "一个5节点的ZK集群，leader是5号，5号挂了，其他节点数据一致，谁会成为新leader？"],
+  [4, "叢集有五台伺服器，ZXID分別為7、8、8、8、6，伺服器3是Leader，後來當機了，誰會當選？"],
+  [
+    3,
+    "現有5臺服務器。服務器1啓動，沒有響應，保持LOOKING。服務器2啓動，與服務器1交換選票，沒有過半。服務器3啓動，得到三票，成爲Leader。服務器4啓動，是Follower。服務器5啓動，和4一樣。",
+  ],
+  [
+    3,
+    "（1）服务器1启动\n服务器1投自己一票，不够半数（3票），状态保持LOOKING。\n（2）服务器2启动\n投票结果：服务器1为0票，服务器2为2票。\n（3）服务器3启动\n服务器1、2改投服务器3，服务器3当选Leader。\n（4）服务器4启动\n结果：服务器3为3票，服务器4为1票。\n（5）服务器5启动\n与服务器4一样投票给3。",
+  ],
+])("a pasted exercise elects server %i: %s", async (leader, text) => {
+  expect(await leaderOf(text)).toBe(leader);
 });

@@ -36,3 +36,8 @@ test("the Chinese refusal names the word too", async () => {
   const { err } = await run(["simulate", "3个节点，3号是leader，手动停掉3号。", "--lang", "zh"]);
   expect(err).toMatch(/请换一种不含.{1,2}手动.{1,2}的说法/);
 });
+
+test("the error for a long sentence quotes the clause that is not understood", async () => {
+  const text = "There are five servers, the current leader is server 3, server 1 crashes, and server 2 crashes twice.";
+  expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:1:75: "and server 2 crashes twice." is not/)]);
+});

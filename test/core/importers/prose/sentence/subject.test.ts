@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { read } from "../../../scenario/helpers.ts";
 import { flagsOf } from "../../helpers.ts";
 
@@ -62,4 +63,42 @@ test.each([
   ["S1: zxid 9\nS2, S3, S4: zxid 7\nS5: zxid 8", [9n, 7n, 7n, 7n, 8n]],
 ])("the names before a zxid share it: %j", async (text, zxids) => {
   expect((await read(text, "f")).servers.map(({ zxid }) => zxid)).toEqual(zxids);
+});
+
+sampleEach([
+  ["三台服务器，zxid依次为3、2、1。", "--servers 3 --zxid 3,2,1"],
+  ["三台服务器，myid依次为1、2、3，zxid依次为9、8、9。", "--servers 3 --zxid 9,8,9"],
+  ["三台服务器，启动顺序是3、1、2，zxid依次为9、8、7。", "--servers 3 --zxid 9,8,7 --start 3,1,2"],
+  ["三台服务器按myid顺序3、1、2启动。", "--servers 3 --start 3,1,2"],
+  ["Three servers start in id order.", "--servers 3 --start 1,2,3"],
+  ["Three servers start one by one. The order is 3, 1, 2.", "--servers 3 --start 3,1,2"],
+  ["Three servers. S3, S1 and S2 have zxids 1, 2 and 3, in that order.", undefined],
+  ["Three servers, the zxid is 1 on server 2, the zxid is 3 on server 3, server 3 is the leader.", undefined],
+  ["三台服务器。服务器2：ZXID为6。", "--servers 3 --zxid -,6,-"],
+  ["Five servers start together. Then S3 is cut off.", "--servers 5 --start 1+2+3+4+5 --partition 3/1,2,4,5"],
+  ["S3 is cut off. Five servers start together.", "--servers 5 --partition 3/1,2,4,5"],
+])("a list belongs to the noun before it: %s", async (text, flags) => {
+  expect(await flagsOf(text)).toBe(flags);
+});
+
+sampleEach([
+  ["Five servers, S5 is the leader and the others are followers, kill the leader, the rest vote.", "--fail 5"],
+  ["Five servers, S5 is the leader, kill S1, S2 and S4 immediately.", "--fail 1,2,4"],
+  ["Five servers. Leader: S5, S1 goes offline.", "--fail 1"],
+  ["Five servers, S5 leads, S1 crashes, then S2, next, S4 crashes.", "--fail 1 --fail 2 --fail 4"],
+  ["Five servers. S5 leads. S1 crashes, then S2, a follower, pauses.", "--fail 1 --pause 2"],
+  ["Five servers. S5 leads. S5 has a GC pause.", "--pause 5"],
+  ["五台服务器，5号是leader，1号卡住2号也卡住。", "--pause 1 --pause 2"],
+  ["五台服务器，5号是leader，1号和2号相继宕机。", "--fail 1 --fail 2"],
+  ["五台服务器，5号是leader，1号宕机，2号也相继宕机。", "--fail 1 --fail 2"],
+  ["五台服务器，5号是leader。1号、2号与3号都失联了。", "--partition 1,2,3/4,5"],
+  ["Five servers, S5 is the leader, kill S5, S4 will win.", "--fail 5"],
+  ["Five servers, S5 is the leader, kill S5, S4 and S3.", "--fail 5,4,3"],
+  ["五台服务器，5号是leader，停掉5号，3号和4号重新选举。", "--fail 5"],
+  ["五台服务器，5号是leader，停掉5号，4号也挂了。", "--fail 5 --fail 4"],
+  ["Five servers. S5 leads. We stop S1, S2 and S5 for an upgrade.", "--fail 1,2,5"],
+  ["五台服务器，5号是leader。停掉zk1，zk2，zk3服务。", "--fail 1,2,3"],
+  ["Five servers. S5 leads. The network splits into {4,5} and {1,2,3}, and S3 wins.", "--partition 4,5/1,2,3"],
+])("an event happens only to the servers that its clause names: %s", async (text, steps) => {
+  expect(await flagsOf(text)).toBe(`--servers 5 --leader 5 ${steps}`);
 });
