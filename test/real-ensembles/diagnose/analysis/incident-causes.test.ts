@@ -6,7 +6,7 @@ import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../s
 import { readSpecialLogs } from "../support/special-logs.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
-const onlyPart = "The stop explains only a part of this time.";
+const onlyPart = "The stop below explains only a part of this time.";
 const restUnknown = "The logs do not show why the rest lasted.";
 
 async function report(files: Files, ...flags: string[]) {
