@@ -33,6 +33,8 @@ test.each([
   ["如果有4台服务器，半数以上就是3台。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["五台服务器，5号是leader。5号宕机。四节点重新选举，谁当选？", "--servers 5 --leader 5 --fail 5"],
   ["三台服务器。3号是leader，3号宕机。同一节点只投一票。", "--servers 3 --leader 3 --fail 3"],
+  ["三台服务器，3号是leader，3号宕机，两节点集群还能工作吗？", "--servers 3 --leader 3 --fail 3"],
+  ["三台服务器，3号是leader，3号宕机。一共有五台服务器。", undefined],
 ])("a count gives the size, unless it may count only some of the servers: %j", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
 });
@@ -55,4 +57,8 @@ test.each([
     2,
     expect.stringMatching(/^zk-elect: cannot tell from ".*" how many servers there are/),
   ]);
+});
+
+test("an unreadable text that states its size is not asked for one", async () => {
+  expect((await run(["simulate", "5台服务器，依次停1、2、3。"])).err).toContain("is not understood");
 });

@@ -14,7 +14,10 @@ export interface Wording {
 /** @param next the index of the first token after the list that begins at the token `from` */
 export function runsOn({ words, isUnknown }: Wording, from: number, next: number): boolean {
   const commas = countCommas(words.slice(from, next));
-  if (commas === 0 || means(words[next], "instances")) return false;
+  if (commas === 0) return false;
+  // As in "kill S1, S2 processes", but not in "kill S1, S2 processes the requests".
+  const hasObject = hasKind(words[next + 1], ["word", "write", "all"]) || words[next + 1]?.text === "the";
+  if (means(words[next], "instances") && !hasObject) return false;
   // The list has stopped at a name that comes again: "restart S2 and S3, S1 and S2 crash".
   if (words[next]?.kind === "and" && words[next + 1]?.kind === "name") return true;
 

@@ -40,6 +40,7 @@ test.each([
   "Five servers, S2 is the leader, the admin stops S3 and S5, S1 holds zxid 7.",
   "The three servers are S1, S2 and S3, we start only S2 and S3, S3 crashes.",
   "三台服务器，3号的zxid是1，只启动了1号和3号，3号挂了。",
+  "Five servers, S5 is the leader. Kill S1, S2 processes the requests.",
 ])("a text is refused if a number or a verb could go to the wrong server: %s", async (text) => {
   expect(await flagsOf(text)).toBeUndefined();
 });
@@ -53,6 +54,10 @@ test.each([
   ["Three servers start. S1 and S2 crash. The order is 2, 1.", undefined],
   ["Three servers. In the order 3, 1, 2, they crash.", undefined],
   ["三台服务器，投票顺序是3、1、2", undefined],
+  ["三台服务器，按3、1、2的顺序投票。", undefined],
+  ["三台服务器，编号依次为1、2、3。谁是leader？", undefined],
+  ["Three servers. They become leader in the order 3, 1, 2.", undefined],
+  ["三台服务器，顺序是3、1、2，谁是leader？", "--servers 3 --start 3,1,2"],
 ])("an order without a verb is that of the starts, unless it may order something else: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
 });
@@ -101,4 +106,12 @@ sampleEach([
   ["Five servers. S5 leads. The network splits into {4,5} and {1,2,3}, and S3 wins.", "--partition 4,5/1,2,3"],
 ])("an event happens only to the servers that its clause names: %s", async (text, steps) => {
   expect(await flagsOf(text)).toBe(`--servers 5 --leader 5 ${steps}`);
+});
+
+test("a state after a shared zxid is refused, because it may be for one server or for all", async () => {
+  await expect(read("S1, S2: zxid 8 (down); S3: zxid 7; S4: zxid 7; S5: zxid 7", "f")).rejects.toThrow(/S2/);
+});
+
+test("in an ensemble that has a leader, the refusal quotes the order and not the leader", async () => {
+  await expect(read("Three servers. S3 leads. The order is 1, 2, 3.", "f")).rejects.toThrow(/The order is/);
 });
