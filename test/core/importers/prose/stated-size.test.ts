@@ -62,3 +62,9 @@ test.each([
 test("an unreadable text that states its size is not asked for one", async () => {
   expect((await run(["simulate", "5台服务器，依次停1、2、3。"])).err).toContain("is not understood");
 });
+
+test("advice that agrees with the size of the run gets no note", async () => {
+  const { code, err } = await run(["simulate", "We need three servers. S1, S2 and S3 start in turn."]);
+  expect(code).toBe(0);
+  expect(err).not.toContain("ignoring");
+});

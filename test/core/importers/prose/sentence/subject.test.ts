@@ -115,3 +115,8 @@ test("a state after a shared zxid is refused, because it may be for one server o
 test("in an ensemble that has a leader, the refusal quotes the order and not the leader", async () => {
   await expect(read("Three servers. S3 leads. The order is 1, 2, 3.", "f")).rejects.toThrow(/The order is/);
 });
+
+test("the names before an epoch share it", async () => {
+  const { servers } = await read("S1, S2: zxid 7 epoch 2; S3: zxid 8 epoch 1", "f");
+  expect(servers.map(({ epoch }) => Number(epoch))).toEqual([2, 2, 1]);
+});
