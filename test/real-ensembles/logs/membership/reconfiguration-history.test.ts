@@ -43,6 +43,14 @@ describe("the members of a reconfigured ensemble", () => {
     expect(history?.changes).toMatchObject([{ voters: [1, 2, 3, 4], record: { line: 20_000 } }]);
   });
 
+  test("a server that is added while it is down counts as a voter once an election calls it", () => {
+    const call: Entry = { kind: "unreachable", to: 4, address: "zk4:3888" };
+    const added: readonly TimedEntry[] = [...leaderEntries, [19_900, 1, call], [20_000, 1, reconfigured]];
+    expect(historyOf(added)?.changes).toMatchObject([{ voters: [1, 2, 3], isGuess: true }]);
+    const looks: TimedEntry = [30_000, 1, { kind: "state", state: "LOOKING" }];
+    expect(historyOf([...added, looks, [30_100, 1, call]])?.changes).toMatchObject([{ voters: [1, 2, 3, 4] }]);
+  });
+
   test("a removed server stays removed when others are added", () => {
     const removed: readonly TimedEntry[] = [...leaderEntries, [20_000, 1, reconfigured], [21_000, 1, unlisted(3)]];
     const more: readonly TimedEntry[] = [...removed, ...joinEntries(25_000), [30_000, 1, reconfigured]];
