@@ -181,7 +181,8 @@ test("notes, slides and explanations tell only the end of the run in the present
           judged.filter(({ isTrue }) => !isTrue),
           flags.join(" "),
         ).toEqual([]);
-        expect(texts.join(" ")).not.toMatch(/\bwould\b/);
+        // Only the note on 1:0 tells of a run that did not happen.
+        expect(texts.join(" ")).not.toMatch(/(?<!One write before the failure )\bwould\b/);
         claims += judged.length;
       }
     }),
