@@ -9,7 +9,7 @@ import { findServers, hasCondition, isQuestion } from "./typed-questions.ts";
 /** The syntax of `--what-if`: `4.zxid=8`, `5.up` or `start=1,2+3`. `parseChanges` judges the field and the value. */
 const typedChange = /\bS?\d+ ?\.(?:[a-z]+ ?= ?(?:-?\w+(?:[:.]\w+)*)?|(?:up|down)\b(?! [a-z]))|\bstart ?= ?[\d+,]*\d/gi;
 
-/** The meanings of the words that may stand around a change: "what would happen if …?". */
+/** The meanings of the words that may precede or follow a change: "what would happen if …?". */
 const framingMeanings = ["what", "handles", "filler", "and"];
 
 export interface TypedChanges {

@@ -97,7 +97,7 @@ function suggestDiagnose(error: LocatedError): LocatedError {
   const { fault } = error;
   const isNoScenario =
     fault[0] === "noDescription" ||
-    fault[0] === "sizeUnsaid" ||
+    fault[0] === "sizeMissing" ||
     fault[0] === "unclearSentence" ||
     (fault[0] === "expected" && fault[1][0] === "clusterDescription");
   return isAboutPipe(error) && isNoScenario ? { ...error, fault: ["pipeToDiagnose", fault] } : error;

@@ -67,7 +67,7 @@ function readLabelledSentences(yaml: Description, text: string, file: string): D
     return undefined;
   const prose = orRefusal(() => readProseOnly(text, file));
   if (!(prose instanceof InputError)) return prose;
-  if (prose.faults.some(({ fault }) => fault[0] === "noDescription" || fault[0] === "sizeUnsaid")) return undefined;
+  if (prose.faults.some(({ fault }) => fault[0] === "noDescription" || fault[0] === "sizeMissing")) return undefined;
   throw prose;
 }
 
