@@ -43,6 +43,9 @@ const waysToStart: ((ids: readonly number[]) => string)[] = [
   (ids) => `${start(1, 3)}\ndocker rm -f zk1\n${startAll(ids)}`,
   (ids) => `up() {\n${start("$1", "$2")}\n}\n${ids.map((id, index) => `up ${index + 1} ${id}`).join("\n")}`,
   (ids) => `ID=1\nup() {\n${start("$((++n))", "$ID")}\n}\n${ids.map((id) => `ID=${id}\nup`).join("\n")}`,
+  (ids) => `up() {\n${startAll(ids)}\n}\nshow() {\nlocal LIST=none\n}\nshow\nup`,
+  (ids) =>
+    `ID=3\nup() {\n${start(3, "$ID")}\n}\nlast() {\nlocal ID=${ids[2]}\nup\n}\n${startAll(ids.slice(0, 2))}\nlast`,
   (ids) => `n=0\nwhile read -r id; do\nlet n++\n${start("$n", "$id")}\ndone <<EOF\n${ids.join("\n")}\nEOF`,
 ];
 
@@ -144,6 +147,7 @@ test.each([
   ["reuses its variable in a function", `id=1\nstop() { for id in 1 2; do :; done; }\n${start(1, "$id")}\nstop`],
   ["writes a note with the word then", `${start(1)}\ncat > notes.txt <<EOF\nWait,\nthen connect.\nEOF`],
   ["has a local variable of the same name", `id=1\nclean() { local id=$1; }\nclean 2\n${start(1, "$id")}`],
+  ["has such a variable in a later function", `id=1\nup() { ${start(1, "$id")}; }\nclean() { local id=$1; }\nup`],
   ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
@@ -156,6 +160,16 @@ test.each([
   `while read -r host; do\n${start(1, "$ID")}\nchange\ndone`,
 ])("an id that a function changes gets no answer in %j", async (commands) => {
   expect((await diagnose(`${list}\nID=1\nchange() { ID=7; }\n${commands}`)).code).toBe(2);
+});
+
+const localIds = [
+  "main() { local ID=7; up; }",
+  "main() { local ID; ID=7; retry up; }",
+  "prepare() { up; }\nboot() { prepare; }\nmain() { local ID=7; boot; }",
+];
+
+test.each(localIds)("a caller's local id gets no answer in %j", async (main) => {
+  expect((await diagnose(`${list}\nID=1\nup() { ${start(1, "$ID")}; }\n${main}\nmain`)).code).toBe(2);
 });
 
 test("a script that lacks a fi gets no answer", async () => {
