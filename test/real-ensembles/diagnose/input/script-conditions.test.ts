@@ -131,6 +131,17 @@ test.each([
 });
 
 test.each([
+  [2, "duplicate-sid"],
+  [7, "not-in-list"],
+])("a command with the id %i that may never run is named with its problem, %s", async (id, kind) => {
+  const commands = [start(1), start(2), start(3, id)].map((one, index) => `docker start zk${index + 1} || ${one}`);
+  for (const language of ["en", "zh-CN"]) {
+    const { code, err } = await diagnose([list, ...commands].join("\n"), "--lang", language);
+    expect([code, err.match(/up.sh:\d|\[.*\]/g)]).toEqual([4, ["up.sh:4", `[${kind}]`]]);
+  }
+});
+
+test.each([
   ["en", "Inconclusive: The docker run command at up.sh:3 could"],
   ["zh-CN", "up.sh:3 处的 docker run 命令"],
 ])("the text in %s names that line too", async (language, text) => {
