@@ -22,6 +22,7 @@ export interface ComposeService {
 export interface ComposeProject {
   readonly services: readonly ComposeService[];
   readonly networks: Fields;
+  readonly configs: Fields;
   /** The services in included files are not read. */
   readonly hasIncludes: boolean;
 }
@@ -58,6 +59,7 @@ export async function loadComposeProject(texts: readonly string[], files: EnvFil
   return {
     services: [...definitions].flatMap(([name, one]) => (isActive(one) ? toServices(name, one, files, known) : [])),
     networks: Object.fromEntries(roots.flatMap(({ networks }) => Object.entries(fieldsOf(networks)))),
+    configs: Object.fromEntries(roots.flatMap(({ configs }) => Object.entries(fieldsOf(configs)))),
     hasIncludes: roots.some((root) => "include" in root),
   };
 }

@@ -1,4 +1,4 @@
-import { textOf } from "../object-type-guards.ts";
+import { fieldsOf, textOf } from "../object-type-guards.ts";
 import {
   findHostNames,
   findHostPortConnections,
@@ -47,7 +47,7 @@ export interface ComposeServer extends ContainerServer {
   readonly forwarded?: ReadonlyMap<number, number>;
   /** The container may get more settings, as from a mounted file or a start command. */
   readonly isOpen?: true;
-  /** The paths on the host of the zoo.cfg files that it mounts. An empty path is unknown. */
+  /** The paths on the host of the zoo.cfg files that it mounts. */
   readonly configSources?: readonly string[];
   /** The number of replicas. For a global Swarm service, 2 stands for "more than one". */
   readonly copies: number;
@@ -106,8 +106,7 @@ export async function readCompose(
       copies: task === undefined ? countReplicas(fields) : 1,
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
-      // An entry of `configs` has only a name.
-      configSources: suppliesConfig(fields["configs"]) ? [""] : listConfigSources(fields["volumes"]),
+      configSources: [...listConfigSources(fields["volumes"]), ...listConfigFiles(project, service)],
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.definitionLine }),
@@ -116,6 +115,11 @@ export async function readCompose(
       ...(neighbours && { miscalled: findHostPortConnections(name, fields["ports"], settings) }),
     };
   });
+}
+
+/** A service's entry under `configs` has only a name. The project's entry of that name has the file. */
+function listConfigFiles({ configs }: ComposeProject, { fields }: ComposeService): string[] {
+  return listConfigSources(fields["configs"]).map((name) => textOf(fieldsOf(configs[name])["file"] ?? name));
 }
 
 function imageOf({ fields }: ComposeService): string | undefined {

@@ -71,8 +71,8 @@ export interface ConfigFile {
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** The container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /** Containers of the input mount such files, so its paths may be those of a container. */
-  readonly mayBeMounted?: boolean;
+  /** A container of the input mounts it, so its paths are those of that container. */
+  readonly isMounted?: boolean;
   /** Some settings may be missing, because the input does not show their values. */
   readonly isPartial?: boolean;
   /** The server that gave these settings in response to `conf`. */

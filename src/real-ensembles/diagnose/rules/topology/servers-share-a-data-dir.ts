@@ -14,7 +14,7 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   check(facts) {
     // A container has its own file system, and a relative path depends on the working directory.
     const own = settingsByHost("dataDir", facts).filter(
-      ({ config, value }) => config.ignored === undefined && !config.mayBeMounted && /^(?:\/|[a-z]:)/i.test(value),
+      ({ config, value }) => config.ignored === undefined && !config.isMounted && /^(?:\/|[a-z]:)/i.test(value),
     );
     return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap((group) => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
