@@ -144,7 +144,7 @@ test("a zxid such as 1:0 is explained when it appears, and stays in view during 
   const [plain, , back, joined, , round, elected] = screens.slice(1);
   expect(plain).toMatch(/LEADING\n +zxid now +0 +0 +0\n\nRow 4/);
   expect(back).not.toContain("zxid now");
-  expect(joined).toMatch(/zxid now +1:0 +0 +0\n\nS1 joined S3 late and got zxid 1:0, [^.]*\.\n\nRow /);
+  expect(joined).toMatch(/zxid now +1:0 +0 +0\n\nS1 joined S3 late and got a copy .* with zxid 1:0, [^.]*\.\n\nRow /);
   expect(round).toMatch(/S1 joins S3 .*\n +zxid +1:0 +0 +0\n 4\. S3 fails/);
   expect(elected).toMatch(/epoch now +2 +2 +1\n.*\n\nAs the new leader, S1 begins epoch 2\.\n\nRow /);
 });
@@ -153,7 +153,7 @@ test("a follower that is ahead of its leader is explained in that step, also at 
   const steps = ["fail leader", "start 3", "fail 1", "start 1", "fail leader", "start leader"];
   const lines = steps.flatMap((step) => [step, "99", ""]);
   const [, ...screens] = await typeLines("simulate --servers 3 --leader 3 --play", lines);
-  const explaining = screens.flatMap((screen, index) => (/late and got zxid/.test(screen) ? [index] : []));
+  const explaining = screens.flatMap((screen, index) => (/late and got a copy/.test(screen) ? [index] : []));
   expect(explaining).toEqual([4, 5]);
   expect(screens[5]).toMatch(/zxid now +0 +0 +1:0\n.*not a write.*> $/s);
   expect(screens[17]).toMatch(/zxid now .* 2:0/);

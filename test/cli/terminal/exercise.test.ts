@@ -50,7 +50,7 @@ test("the exercise on epochs announces none while the leader stays", async () =>
 
 test("an exercise shows a zxid such as 1:0 before a vote uses it", async () => {
   const screens = await typeLines("learn 4", ["", "start 2", "start 4", "start 3"]);
-  expect(screens.at(-2)).toMatch(/zxid now +0 +0 +1:0 +0 +0\n.*S3 joined S4 late and got zxid 1:0/s);
+  expect(screens.at(-2)).toMatch(/zxid now +0 +0 +1:0 +0 +0\n.*S3 joined S4 late and got a copy .* with zxid 1:0/s);
 });
 
 test("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {

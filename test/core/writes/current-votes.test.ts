@@ -33,7 +33,7 @@ test.each([
 test("a zxid such as 1:0 is explained in the step in which it first appears", async () => {
   expect(await describeLastStep("fail 1")).toBeUndefined();
   expect(await describeLastStep("fail 1; start 1")).toBe(
-    "S1 joined S3 late and got zxid 1:0, which is not a write, but is higher than all earlier zxids.",
+    "S1 joined S3 late and got a copy of S3's data (a snapshot) with zxid 1:0, which is not a write, but is higher than all earlier zxids.",
   );
   expect(await describeLastStep("fail 1; start 1; fail 2; start 2")).toBeUndefined();
   expect(await describeLastStep("fail 1; fail 2")).toMatch(/^S3 led epoch 1 and did not crash/);
