@@ -139,8 +139,12 @@ test("where groups vote, the key says that a count is of groups", async () => {
   expect(keyOn(answered)).toMatch(/S(\d): \d groups? +the number of groups that vote for S\1/);
 });
 
-test("a tick is the unit of time until the table has a check mark", async () => {
-  const [, , answered] = await typeLines(coldStart, ["2", "what is a tick?"]);
+test.each([
+  ["2", "what does the tick mean?"],
+  ["99", "what is a tick?"],
+  ["99", "tick"],
+])("in row %s, %s is about the unit of time, and not the check mark", async (row, line) => {
+  const [, , answered] = await typeLines(coldStart, [row, line]);
   expect(answered).toContain("the length of one tick");
 });
 
