@@ -66,3 +66,21 @@ test("the change runs when it is picked", async () => {
   const { out } = await run("explain five-server-restart --what-if 1.epoch=2 --lang zh-CN".split(" "));
   expect(packed(picked)).toContain(packed(out.split("\n\n")[0]));
 });
+
+test("a question that names a crash and an epoch gets the crash first", async () => {
+  const [, , menu] = await typeLines(restart, ["99", "what if S1 fails in epoch 2?"]);
+  expect(menu).toMatch(/1\. What if S1 fails now.*2\. What if S1 had started with epoch 2/s);
+});
+
+test.each([
+  ["--servers 3", true],
+  ["--servers 3 --lang zh-CN", true],
+  ["--servers 3 --protocol raft", false],
+  ["--servers 3 --protocol curator --lang zh-CN", false],
+  ["--servers 2,4,6", false],
+])("with %s, the help shows a what-if only if it runs", async (flags, runs) => {
+  const [, , answered = "", help = ""] = await typeLines(`simulate ${flags} --play`, ["99", "1.zxid=9", "?"]);
+  expect(/S1 would lead|Leader 会是 S1/.test(answered)).toBe(runs);
+  expect(help).toMatch(/an epoch\?|是 epoch？/);
+  expect(help.includes("1.zxid=9")).toBe(runs);
+});
