@@ -164,3 +164,12 @@ test.each([
   expect(error.match(/(?<=write )[^.]+/g)).toEqual(readings);
   for (const reading of readings) expect((await call(`simulate ${reading}`)).code).toBe(0);
 });
+
+test.each([
+  ["--kill", "--kill <sids>"],
+  ["--recover", "--recover <sids>"],
+  ["--fail", "--fail <sids>"],
+  ["-o", "-o, --output <file>"],
+])("%s without a value is refused under the name that was typed", async (typed, shown) => {
+  expect(await errorsOf(`simulate --servers 3 ${typed}`)).toEqual([`option "${shown}" needs a value`]);
+});
