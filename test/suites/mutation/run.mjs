@@ -1,9 +1,10 @@
 // `npm run mutate` plants small bugs in the source, one at a time, and lists those that the quick tests miss.
 import { existsSync, readdirSync, statSync } from "node:fs";
-import { dirname, relative } from "node:path";
+import { relative } from "node:path";
 import { parseArgs } from "node:util";
 import { addSwitches, listMutants, sampleMutants } from "./mutants.mjs";
 import { MutantRunner } from "./runner.mjs";
+import { findTestFolders, isWithin } from "./test-folders.mjs";
 
 const usage = `Usage: npm run mutate -- PATH... [--size N] [--seed N] [--tests PATH]... [--only]
 
@@ -15,7 +16,6 @@ const usage = `Usage: npm run mutate -- PATH... [--size N] [--seed N] [--tests P
 
 const print = (line) => process.stdout.write(`${line}\n`);
 const normalize = (path) => relative(".", path).replaceAll("\\", "/");
-const isWithin = (file, path) => file === path || file.startsWith(`${path}/`);
 
 function readArguments() {
   const { values, positionals } = parseArgs({
@@ -50,13 +50,6 @@ async function findMutants(argument) {
   return first === undefined ? mutants : mutants.filter(({ line }) => line >= Number(first) && line <= Number(last));
 }
 
-/** test/ follows the tree of src/. A folder without tests of its own is tested by those of its parent. */
-function findTestFolder(sourceFile, quickTests) {
-  let folder = dirname(sourceFile).replace("src", "test");
-  while (!quickTests.some((file) => isWithin(file, folder))) folder = dirname(folder);
-  return folder;
-}
-
 /** Tries the tests of one path after another, until one of them fails. */
 async function testMutant(runner, mutant, testPaths, quickTests) {
   const outcomes = [];
@@ -88,7 +81,7 @@ async function main() {
   const triedPaths = new Set();
   let killed = 0;
   for (const mutant of mutants) {
-    const testPaths = options.only ? options.tests : [findTestFolder(mutant.file, quickTests), ...options.tests];
+    const testPaths = options.only ? options.tests : [...findTestFolders(mutant.file, quickTests), ...options.tests];
     for (const path of testPaths) triedPaths.add(path);
     const outcome = await testMutant(runner, mutant, testPaths, quickTests);
     if (outcome === "killed") killed++;
