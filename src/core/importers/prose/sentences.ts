@@ -123,9 +123,6 @@ const chineseTimeClause = /时|[之以]?[后後]|期间|的话|前/;
 const rule =
   /\b(?:can|could|may|might|must|should|would|always|usually|normally|typically|often|needs?|needed|requires?|required|enough|allows?|allowed|tolerates?|tolerated|survives?|withstands?|prevents?|avoids?|at most|odd number|recommended)\b|可以|可能|必须|只能|只会|就会|将会|最多|需要|需|允许|容忍|能够|不能|通常|一般|总是|避免|防止|适合|才能|建议|最好|推荐|奇数/;
 
-/** As in "An ensemble should have five servers". */
-export const isAdvice = (text: string) => rule.test(toSimplifiedChinese(text).toLowerCase());
-
 /** As in `A server that restarts`. */
 const relativeClause =
   /^\s*(?:an?|any|every|each|servers|nodes|followers|observers|leaders)\b.*\b(?:that|which|who|with)\b/;

@@ -41,6 +41,27 @@ test.each([
   expect(await flagsOf(text)).toBe(flags);
 });
 
+test.each([
+  "If there are four servers, the quorum is three.",
+  "If there are four servers, it is no safer.",
+  "如果有四台服务器，法定人数是3。",
+  "如果是四节点集群，过半就是3票。",
+])("a general remark gives no size, and a note quotes it: %s", async (remark) => {
+  const { err } = await run(["simulate", `${remark} S1, S2 and S3 start in turn.`]);
+  expect(err).toContain("--servers 3 --start 1,2,3\n");
+  expect(err).toContain(`ignoring the number of servers in "${remark}"`);
+});
+
+test.each([
+  ["If there are five servers and S1, S2, S3 start, who wins?", "--servers 5 --start 1+2+3"],
+  ["如果有5台服务器，都没有历史数据。1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],
+  ["四节点集群容易脑裂。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
+  ["有4个客户端连接。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
+  ["有4个实例。1号、2号、3号依次启动。", "--servers 4 --start 1,2,3"],
+])("only a count of this ensemble's servers gives its size: %s", async (text, flags) => {
+  expect(await flagsOf(text)).toBe(flags);
+});
+
 test("a note quotes a larger count that may be only advice, unless the text states its size", async () => {
   const stdin = "We need five servers. S1, S2 and S3 start in turn.";
   expect((await run(["simulate", "-"], { stdin })).err).toContain(
