@@ -6,14 +6,13 @@ import { flagsOf } from "../helpers.ts";
 async function findBlamedWord(text: string): Promise<string | undefined> {
   const [problem] = await problemsOf(text, "f");
   expect(problem).toContain("is not understood");
-  return /reword it without "(.*?)"/.exec(problem ?? "")?.[1];
+  return /reword it \(the word "(.*?)" is unknown\)/.exec(problem ?? "")?.[1];
 }
 
 test.each([
   ["3个节点，3号是leader，运维手动停掉3号。", "手动"],
   ["3個節點，3號是leader，手動停掉3號。", "手動"],
   ["Five servers, S3 leads. Sadly, S3 rarely crashes.", "rarely"],
-  ["Five servers, S3 leads. S3 crashes twice.", "twice"],
   ["sid,name,zxid\n1,blue,8\n2,green,9\n3,yellow,9\nyellow is the leader. yellow rarely crashes.", "rarely"],
 ])("a refusal names the word without which the text runs: %j", async (text, word) => {
   expect(await findBlamedWord(text)).toBe(word);
@@ -32,9 +31,18 @@ test.each([
   expect(await findBlamedWord(text)).toBe(word);
 });
 
+test.each([
+  "Three servers. S3 is the leader, a client writes twice, and then S3 crashes.",
+  "Three servers. S3 is the leader. S1 or S2 crashes.",
+  "三台服务器，3号是leader，过了一些时间3号宕机。",
+  "三台服务器，3号是leader，3号不小心宕机。",
+])("a refusal names no known word that the meaning needs, and no part of a word: %s", async (text) => {
+  expect(await findBlamedWord(text)).toBeUndefined();
+});
+
 test("the Chinese refusal names the word too", async () => {
   const { err } = await run(["simulate", "3个节点，3号是leader，手动停掉3号。", "--lang", "zh"]);
-  expect(err).toMatch(/请换一种不含.{1,2}手动.{1,2}的说法/);
+  expect(err).toMatch(/请换一种说法（不认识其中的.{1,2}手动.{1,2}）/);
 });
 
 test("the error for a long sentence quotes the clause that is not understood", async () => {
