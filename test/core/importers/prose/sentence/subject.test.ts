@@ -116,6 +116,22 @@ test("in an ensemble that has a leader, the refusal quotes the order and not the
   await expect(read("Three servers. S3 leads. The order is 1, 2, 3.", "f")).rejects.toThrow(/The order is/);
 });
 
+test.each([
+  "Three servers. The order is 1, 2, 3. They crash one by one.",
+  "三台服务器。顺序是1、2、3。依次宕机。",
+])("an order that a later sentence may use is not shown as that of the starts: %s", async (text) => {
+  await expect(read(text, "f")).rejects.toThrow(/Understood so far: .*--servers 3$/);
+});
+
+test.each([
+  ["服务器1、服务器2：zxid=8；服务器3：zxid=7。谁是leader？", "--servers 3 --zxid 8,8,7"],
+  ["S1 S2 zxid=8 S3 zxid=7", "--servers 3 --zxid 8,8,7"],
+  ["There are 5 servers. S1, S2: zxid 8; S3: zxid 9. Who wins?", "--servers 5 --zxid 8,8,9,-,-"],
+  ["S1, S2: zxid 8; S3: zxid 9, leader. S3 crashes.", "--servers 3 --zxid 8,8,9 --leader 3 --fail 3"],
+])("a note shows which servers got a shared zxid: %s", async (text, flags) => {
+  expect(await flagsOf(text)).toBe(flags);
+});
+
 test("the names before an epoch share it", async () => {
   const { servers } = await read("S1, S2: zxid 7 epoch 2; S3: zxid 8 epoch 1", "f");
   expect(servers.map(({ epoch }) => Number(epoch))).toEqual([2, 2, 1]);
