@@ -57,6 +57,8 @@ test.each([
   ["如果有5台服务器，都没有历史数据。1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],
   ["四节点集群容易脑裂。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["有4个客户端连接。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
+  ["集群规模为五，1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],
+  ["1号、2号、3号依次启动。一般集群规模为五。", "--servers 3 --start 1,2,3"],
   ["有4个实例。1号、2号、3号依次启动。", "--servers 4 --start 1,2,3"],
 ])("only a count of this ensemble's servers gives its size: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
