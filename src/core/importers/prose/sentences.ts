@@ -208,10 +208,6 @@ function describesObservers({ words }: Clause): boolean {
   return first?.kind === "observer" && next !== undefined && !/^(?:is|sign|number|and)$/.test(next.kind);
 }
 
-interface WithParseResult {
-  readonly parsed: ParsedSentence;
-}
-
 /** What to keep from a walkthrough of an election, besides the starts. */
 const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "event",
@@ -223,12 +219,12 @@ const keptFactKinds: ReadonlySet<Fact["says"]> = new Set([
   "epoch",
 ]);
 
-function startOf({ parsed }: WithParseResult): Fact | undefined {
+function startOf({ parsed }: Sentence): Fact | undefined {
   const [first] = parsed.facts.filter(({ says }) => says !== "count");
   return first?.says === "start" && !first.inOrder && first.who.sids.length > 0 ? first : undefined;
 }
 
-function startedSids({ parsed }: WithParseResult): readonly number[] {
+function startedSids({ parsed }: Sentence): readonly number[] {
   return parsed.facts.flatMap((fact) => (fact.says === "start" ? fact.who.sids : []));
 }
 
@@ -236,7 +232,7 @@ function startedSids({ parsed }: WithParseResult): readonly number[] {
  * Drops claims such as "S2 becomes the leader" from a walkthrough of an election, because the simulation works them out
  * itself. A walkthrough has at least two sentences like "Server 1 starts".
  */
-export function dropOutcomes<Sentence extends WithParseResult>(sentences: readonly Sentence[]): readonly Sentence[] {
+export function dropOutcomes(sentences: readonly Sentence[]): readonly Sentence[] {
   const begin = sentences.findIndex(startOf);
   if (sentences.filter(startOf).length < 2) return sentences;
   const isNarration = (sentence: Sentence, at: number) =>
