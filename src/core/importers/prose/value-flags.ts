@@ -1,7 +1,7 @@
 /** Turns the zxids or epochs that sentences give into the value of `--zxid` or `--epoch`. */
+import type { ScenarioFlags } from "../../scenario/flags/parse-flags.ts";
 import { unknownZxid } from "../../scenario/model/defaults.ts";
-import type { Data } from "../../scenario/model/description.ts";
-import { parseZxid, shortZxid } from "../../zxid.ts";
+import { type Description, serversIn } from "../../scenario/model/description.ts";
 import type { Fact } from "./sentence/parser-state.ts";
 
 export type ValueFact = Extract<Fact, { readonly says: "zxid" | "epoch" }>;
@@ -34,25 +34,17 @@ export function toValueFlag(facts: readonly ValueFact[], sids: readonly number[]
 
 export const isUnknownZxid = (zxid: unknown) => zxid === undefined || zxid === unknownZxid;
 
-/** The value of `--zxid` for a list, such as `9,8,-`. Undefined if the list gives no zxid, or an invalid one. */
-export function formatListedZxids({ zxids }: ListedValues): string | undefined {
-  if (zxids.every(isUnknownZxid)) return undefined;
-  const texts: string[] = [];
-  for (const written of zxids) {
-    const zxid = parseZxid(written);
-    if (typeof zxid === "bigint") texts.push(shortZxid(zxid));
-    else if (isUnknownZxid(written)) texts.push(unknownZxid);
-    else return undefined;
-  }
-  return texts.join(",");
-}
-
-/** Puts `-` back in the value of `--zxid`, for the servers that only got the highest zxid of the others. */
-export function showAssumedZxids(text: string | undefined, servers: readonly Data[]): string | undefined {
-  if (text === undefined || !servers.some(({ zxid }) => zxid === unknownZxid)) return text;
-  const values = text.split(",");
-  const bySid = servers.toSorted((a, b) => Number(a.sid) - Number(b.sid));
-  return bySid.map(({ zxid }, index) => (zxid === unknownZxid ? unknownZxid : (values[index] ?? text))).join(",");
+/** Puts `-` back in `--zxid`, for the servers whose zxid the text does not give. */
+export function hideAssumedZxids(
+  flags: ScenarioFlags,
+  list: Description,
+  isAssumed: (zxid: unknown) => boolean,
+): ScenarioFlags {
+  const bySid = serversIn(list.data).toSorted((a, b) => Number(a.sid) - Number(b.sid));
+  if (flags.zxid === undefined || !bySid.some(({ zxid }) => isAssumed(zxid))) return flags;
+  const values = flags.zxid.split(",");
+  const shown = bySid.map(({ zxid }, index) => (isAssumed(zxid) ? unknownZxid : (values[index] ?? flags.zxid)));
+  return { ...flags, zxid: shown.join(",") };
 }
 
 /** Returns the values by sid. */
