@@ -7,10 +7,10 @@ import { Client } from "../zookeeper-client.ts";
 import { Deployment } from "./deployment.ts";
 import { collectLogsAndConfigs, writeInput } from "./diagnose-again.ts";
 
-/** The snapshot takes 20 s, and a tick 1 s. */
+/** The snapshot takes 15 s, and a tick 1 s. */
 const bytesPerSecond = 20_000;
-const snapshotBytes = 400_000;
-const [lowLimit, highLimit] = ["10", "60"];
+const snapshotBytes = 300_000;
+const [lowLimit, highLimit] = ["10", "45"];
 
 /** Forwards connections to `port`, and slows down the answers. Returns its own port. */
 async function openSlowLink(port: number): Promise<number> {
