@@ -64,6 +64,15 @@ test.each([
   expect(await flagsOf(text)).toBe(flags);
 });
 
+test.each([
+  "2个客户端断开连接",
+  "有两个客户端宕机",
+  "关闭两个客户端",
+])("what happens to some clients does not happen to the server before them: %s", async (clause) => {
+  const { err } = await run(["simulate", `三台服务器，3号是leader，${clause}。`]);
+  expect(err).toContain("is not understood");
+});
+
 test("a note quotes a larger count that may be only advice, unless the text states its size", async () => {
   const stdin = "We need five servers. S1, S2 and S3 start in turn.";
   expect((await run(["simulate", "-"], { stdin })).err).toContain(
