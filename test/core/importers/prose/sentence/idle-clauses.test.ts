@@ -20,6 +20,7 @@ test.each([
   [`${paused} 4号在投票时掉线。`, "4号在投票时掉线。"],
   [`${paused} 4号投票期间掉线。谁是leader？`, "4号投票期间掉线。"],
   ["三台服务器，3号是leader，几分钟后3号宕机。", "几分钟后"],
+  ["三台服务器，3号是leader，3号宕机。此后3号运行。", "此后3号运行。"],
   ["Five servers. S5 leads. S5 is cut off, then the network works again.", "then the network works again."],
   ["Five servers. S1 starts and then drops out. S2 starts. S3 starts.", "then drops out."],
   ["Five servers. S1 starts. S2 starts. S2 drops out during the vote.", "S2 drops out during the vote."],
@@ -34,6 +35,8 @@ test.each([
   "Five servers. S5 leads. Stop the S1, S2 containers.",
   "三台服务器，3号是leader，3号宕机，过了一段时间，3号重启，请问谁当选，并说明理由。",
   "三台服务器，3号是leader，稍后3号宕机。",
+  "三台服务器，3号是leader，3号宕机，此后2号宕机。",
+  "三台服务器，3号是leader，运行一段时间后，3号宕机。",
   "三台服务器。1号启动，投自己一票，没有响应。2号启动，发现自己的myid比推举的（1号）大。",
   "三台服务器，3号是leader，集群被分成(1号)和(2号、3号)两部分。",
 ])("a question, a remark on the votes, and the rest of a simulated clause get no note: %s", async (text) => {
