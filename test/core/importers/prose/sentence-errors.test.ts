@@ -36,6 +36,7 @@ test.each([
   "Three servers. S3 is the leader. S1 or S2 crashes.",
   "三台服务器，3号是leader，过了一些时间3号宕机。",
   "三台服务器，3号是leader，3号不小心宕机。",
+  "三台服务器，3号是leader，3号被删了。",
 ])("a refusal names no known word that the meaning needs, and no part of a word: %s", async (text) => {
   expect(await findBlamedWord(text)).toBeUndefined();
 });

@@ -55,6 +55,7 @@ test.each([
 test.each([
   ["If there are five servers and S1, S2, S3 start, who wins?", "--servers 5 --start 1+2+3"],
   ["如果有5台服务器，都没有历史数据。1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],
+  ["S1, S2 and S3 start in turn. If there are five servers.", "--servers 3 --start 1,2,3"],
   ["四节点集群容易脑裂。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["有4个客户端连接。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["集群规模为五，1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],

@@ -65,6 +65,11 @@ test("a refusal shows no start or zxid for the servers that a list leaves out", 
   expect(problems).toEqual([expect.stringMatching(/simulate --servers 5 --zxid 9,8,-,-,- --leader 3$/)]);
 });
 
+test("a refusal shows the zxids in the order of the sids, and not of the list", async () => {
+  const problems = await problemsOf("S3 zxid 9\nS1 zxid 8\nS2\nS3 is the leader. S3 rarely crashes.", "f");
+  expect(problems).toEqual([expect.stringMatching(/simulate --servers 3 --zxid 8,-,9 --leader 3$/)]);
+});
+
 test("a refusal does not keep a clause whose exception is unclear", async () => {
   const problems = await problemsOf("Three servers. S3 leads. The followers crash, except the old one.", "f");
   expect(problems).toEqual([expect.stringMatching(/simulate --servers 3 --leader 3$/)]);

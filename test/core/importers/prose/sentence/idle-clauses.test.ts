@@ -20,6 +20,7 @@ test.each([
   [`${paused} 4号在投票时掉线。`, "4号在投票时掉线。"],
   [`${paused} 4号投票期间掉线。谁是leader？`, "4号投票期间掉线。"],
   ["三台服务器，3号是leader，几分钟后3号宕机。", "几分钟后"],
+  ["三台服务器，3号是leader，3号宕机，然后1号等待。", "然后1号等待。"],
   ["三台服务器，3号是leader，3号宕机。此后3号运行。", "此后3号运行。"],
   ["Five servers. S5 leads. S5 is cut off, then the network works again.", "then the network works again."],
   ["Five servers. S1 starts and then drops out. S2 starts. S3 starts.", "then drops out."],

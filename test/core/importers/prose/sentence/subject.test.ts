@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { run } from "../../../../cli/fake-io.ts";
 import { sampleEach } from "../../../../support/tiers.ts";
 import { read } from "../../../scenario/helpers.ts";
 import { flagsOf } from "../../helpers.ts";
@@ -118,6 +119,7 @@ test("in an ensemble that has a leader, the refusal quotes the order and not the
 
 test.each([
   "Three servers. The order is 1, 2, 3. They crash one by one.",
+  "Three servers. The order is 1, 2, 3. They vote. They crash one by one.",
   "三台服务器。顺序是1、2、3。依次宕机。",
 ])("an order that a later sentence may use is not shown as that of the starts: %s", async (text) => {
   await expect(read(text, "f")).rejects.toThrow(/Understood so far: .*--servers 3$/);
@@ -130,6 +132,11 @@ test.each([
   ["S1, S2: zxid 8; S3: zxid 9, leader. S3 crashes.", "--servers 3 --zxid 8,8,9 --leader 3 --fail 3"],
 ])("a note shows which servers got a shared zxid: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
+});
+
+test("a list with a shared zxid stays a list under a heading, and so gets the note on its gap", async () => {
+  const { err } = await run(["simulate", "-"], { stdin: "服务器状态如下：\nS1, S2: zxid 8; S4: zxid 9" });
+  expect(err).toContain("assumed to be the whole ensemble");
 });
 
 test("the names before an epoch share it", async () => {
