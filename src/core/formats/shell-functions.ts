@@ -3,11 +3,16 @@
 import { listCommands, type ShellFunction, type Statement } from "./shell-blocks.ts";
 import type { WrittenCommand } from "./shell-syntax.ts";
 
+/** A function and its local variables. */
+interface Scope {
+  readonly name: string;
+  readonly locals: readonly string[];
+}
+
 export class ScriptFunctions {
   /** By a word: the functions that mention it. */
   readonly #mentionedBy = new Map<string, Set<string>>();
-  /** By a command: the function that contains it, and that function's local variables. */
-  readonly #scopes = new Map<WrittenCommand, { readonly name: string; readonly locals: readonly string[] }>();
+  readonly #scopes = new Map<WrittenCommand, Scope>();
 
   constructor(statements: readonly Statement[]) {
     for (const definition of statements.filter((statement) => statement.kind === "function")) {
@@ -27,10 +32,9 @@ export class ScriptFunctions {
     return callers;
   }
 
-  /** The function around the command, if it declares the variable as `local`. */
-  findOwner(variable: string, command: WrittenCommand): string | undefined {
-    const scope = this.#scopes.get(command);
-    return scope?.locals.includes(variable) ? scope.name : undefined;
+  /** The function around the command, if there is one. */
+  findScope(command: WrittenCommand): Scope | undefined {
+    return this.#scopes.get(command);
   }
 }
 

@@ -183,6 +183,14 @@ test.each(localIds)("a caller's local id gets no answer in %j", async (main) => 
   expect((await diagnose(`${list}\nID=1\nup() { ${start(1, "$ID")}; }\n${main}\nmain`)).code).toBe(2);
 });
 
+test.each([
+  ...localIds,
+  "main() { ID=7; up; }",
+  "main() { for ID in 1 7; do up; done; }",
+])("the id of a caller above the function gets no answer in %j", async (main) => {
+  expect((await diagnose(`${list}\nID=1\n${main}\nup() { ${start(1, "$ID")}; }\nmain`)).code).toBe(2);
+});
+
 test("a script that lacks a fi gets no answer", async () => {
   expect((await diagnose(`${list}\n${start(1)}\nif true; then\n${start(2)}`)).code).toBe(2);
 });
