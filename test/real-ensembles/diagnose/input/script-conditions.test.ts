@@ -191,6 +191,19 @@ test.each([
   expect((await diagnose(`${list}\nID=1\n${main}\nup() { ${start(1, "$ID")}; }\nmain`)).code).toBe(2);
 });
 
+test.each([
+  [`ID=\${1:-$ID}\nup`, [0, 1]],
+  [`main() { ID="\${1:-$ID}"; up; }\nmain "$@"`, [0, 1]],
+  [`main() { local ID=\${MY_ID:-\${ID}}; up; }\nmain`, [0, 1]],
+  [`node() { ID=\${1:-$ID}; up; }\nnode 2`, [2, 2]],
+  [`MY_ID=2\nID=\${MY_ID:-$ID}\nup`, [2, 2]],
+  [`OTHER=2\nID=\${1:-$OTHER}\nup`, [2, 2]],
+])("a function keeps a default id only if nothing but the user overrides it, in %j", async (rest, codes) => {
+  const codeOf = async (id: number) =>
+    (await diagnose(`${list}\nID=${id}\nup() { ${start(1, "$ID")}; }\n${rest}`)).code;
+  expect([await codeOf(1), await codeOf(7)]).toEqual(codes);
+});
+
 test("a script that lacks a fi gets no answer", async () => {
   expect((await diagnose(`${list}\n${start(1)}\nif true; then\n${start(2)}`)).code).toBe(2);
 });
