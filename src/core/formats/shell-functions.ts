@@ -43,9 +43,9 @@ export function listLocals({ body }: ShellFunction): string[] {
   return declarations.flatMap(({ words }) => words.map(({ text }) => text.replace(/=.*/s, "")));
 }
 
-/** Any word may name a function, as in `retry start`. */
+/** Any word may name a function, as in `retry start`, but not in `docker start`. */
 export function listPossibleCalls({ words }: WrittenCommand): string[] {
-  return words.map(({ text }) => text);
+  return words[0].text === "docker" ? [] : words.map(({ text }) => text);
 }
 
 /** One call is enough if a loop has begun above it and not ended. */

@@ -159,6 +159,10 @@ test.each([
   ["writes a note with the word then", `${start(1)}\ncat > notes.txt <<EOF\nWait,\nthen connect.\nEOF`],
   ["has a local variable of the same name", `id=1\nclean() { local id=$1; }\nclean 2\n${start(1, "$id")}`],
   ["has such a variable in a later function", `id=1\nup() { ${start(1, "$id")}; }\nclean() { local id=$1; }\nup`],
+  [
+    "names a function as docker does",
+    `id=1\nstart() { ${start(1, "$id")}; }\nresume() { local id=$1; docker start $id; }`,
+  ],
   ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
