@@ -9,29 +9,32 @@ export function markMountedConfigs(files: InputFile[]): InputFile[] {
   return files.map((one) => (mounted.has(one) ? { ...one, inputs: one.inputs.map(mark) } : one));
 }
 
-/** A source that fits several files, as `$DIR/zoo.cfg` may, does not prove that any of them is mounted. */
 function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): InputFile[] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
+  const sources = containers.flatMap(({ configSources }) => configSources ?? []);
   const folder = file.replace(/[^/\\]*$/, "");
-  return containers
-    .flatMap(({ configSources }) => configSources ?? [])
-    .flatMap((source) => {
-      const fitting = configs.filter((config) => mayBeSameFile(source, config.file));
-      const nearest = fitting.length > 1 ? fitting.filter((config) => config.file.startsWith(folder)) : fitting;
-      return nearest.length === 1 ? nearest : [];
-    });
+  return sources.flatMap((source) => findConfig(source, folder, configs) ?? []);
 }
 
-/** The source may be a path on another machine, so only the names of the file and its folder are compared. */
-function mayBeSameFile(source: string, file: string): boolean {
-  const names = listLastNames(file);
-  return listLastNames(source).every((name, index) => {
+/** A source that fits several files, as `$DIR/zoo.cfg` may, does not prove that any of them is mounted. */
+function findConfig(source: string, folder: string, configs: readonly InputFile[]): InputFile | undefined {
+  let fitting = configs.filter(({ file }) => endsAlike(source, file, 2));
+  // The third name from the end tells `zk1/conf/zoo.cfg` from `zk2/conf/zoo.cfg`.
+  if (fitting.length > 1) fitting = fitting.filter(({ file }) => endsAlike(source, file, 3));
+  if (fitting.length > 1) fitting = fitting.filter(({ file }) => file.startsWith(folder));
+  return fitting.length === 1 ? fitting[0] : undefined;
+}
+
+/** The source may be a path on another machine, so only the last names of the paths are compared. */
+function endsAlike(source: string, file: string, count: number): boolean {
+  const names = listLastNames(file, count);
+  return listLastNames(source, count).every((name, index) => {
     const isUnknown = /[$`)]|^(?:\.\.?|~)$/.test(name);
     return isUnknown || name === (names[index] ?? name);
   });
 }
 
 /** The file's name comes first. */
-function listLastNames(path: string): string[] {
-  return path.split(/[/\\]/).filter(Boolean).slice(-2).reverse();
+function listLastNames(path: string, count: number): string[] {
+  return path.split(/[/\\]/).filter(Boolean).slice(-count).reverse();
 }
