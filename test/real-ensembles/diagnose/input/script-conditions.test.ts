@@ -208,6 +208,17 @@ test.each([
   expect([await codeOf(1), await codeOf(7)]).toEqual(codes);
 });
 
+test.each([
+  ["ID=1; up", 0],
+  ["local ID=7; up", 1],
+  ["ID=1; up; ID=7; up", 2],
+  ["for n in 7 1; do ID=$n; up; done", 2],
+  ["for n in 1 2 3 4; do ID=$((ID + 1)); up; done", 2],
+])("a function knows an id that only its caller sets, and only once: %j gives %i", async (main, code) => {
+  const script = `${list}\nn=1\nmain() { ${main}; }\nup() { ${start(1, "$ID")}; }\nmain`;
+  expect((await diagnose(script)).code).toBe(code);
+});
+
 test("a script that lacks a fi gets no answer", async () => {
   expect((await diagnose(`${list}\n${start(1)}\nif true; then\n${start(2)}`)).code).toBe(2);
 });
