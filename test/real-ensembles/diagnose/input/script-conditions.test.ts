@@ -163,6 +163,7 @@ test.each([
     "names a function as docker does",
     `id=1\nstart() { ${start(1, "$id")}; }\nresume() { local id=$1; docker start $id; }`,
   ],
+  ["copies its id to a local variable", `id=1\nup() { local id=$id; ${start(1, "$id")}; }\nup`],
   ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
