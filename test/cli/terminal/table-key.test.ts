@@ -119,6 +119,7 @@ test.each([
   "What do the two numbers in the brackets mean?",
   "what is the second number?",
   "what does the tick mean?",
+  "tick mark",
   "why is S3 down?",
 ])("%s gets a menu, whose last entry is the key", async (line) => {
   const [, , menu = ""] = await typeLines(coldStart, ["99", line]);

@@ -141,6 +141,13 @@ test.each([
   }
 });
 
+test("a problem that two commands may cause is named once on each line", async () => {
+  const { err } = await diagnose(
+    `${list}\n${startAll([1, 2, 3])}\nif [ -n "$BIG" ]; then\n${start("a")}\n${start("b")}\nfi`,
+  );
+  expect(err.match(/\[.*\]/g)).toEqual(["[myid-not-number]", "[myid-not-number]"]);
+});
+
 test.each([
   ["en", "Inconclusive: The docker run command at up.sh:3 could"],
   ["zh-CN", "up.sh:3 处的 docker run 命令"],
