@@ -1,7 +1,7 @@
 /** What a script's text shows of its functions, without following a call. */
 
 import { listCommands, type ShellFunction, type Statement } from "./shell-blocks.ts";
-import type { WrittenCommand } from "./shell-syntax.ts";
+import { joinWords, type WrittenCommand } from "./shell-syntax.ts";
 
 /** A function and its local variables. */
 interface Scope {
@@ -39,7 +39,7 @@ export class ScriptFunctions {
 }
 
 export function listLocals({ body }: ShellFunction): string[] {
-  const declarations = listCommands(body).filter(({ words }) => words[0].text === "local");
+  const declarations = listCommands(body).filter(({ words }) => /^(?:local|declare) (?!-\w*g)/.test(joinWords(words)));
   return declarations.flatMap(({ words }) => words.map(({ text }) => text.replace(/=.*/s, "")));
 }
 

@@ -171,6 +171,7 @@ test.each([
     `id=1\nstart() { ${start(1, "$id")}; }\nresume() { local id=$1; docker start $id; }`,
   ],
   ["copies its id to a local variable", `id=1\nup() { local id=$id; ${start(1, "$id")}; }\nup`],
+  ["declares such a variable", `id=1\nup() { ${start(1, "$id")}; }\nclean() { declare id=$1; }\nup`],
   ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
@@ -225,6 +226,11 @@ test.each([
 ])("a function knows an id that only its caller sets, and only once: %j gives %i", async (main, code) => {
   const script = `${list}\nn=1\nmain() { ${main}; }\nup() { ${start(1, "$ID")}; }\nmain`;
   expect((await diagnose(script)).code).toBe(code);
+});
+
+test("declare -g changes the global id", async () => {
+  const script = `${list}\nID=1\nchange() { declare -g ID=7; }\nchange\n${start(1, "$ID")}`;
+  expect((await diagnose(script)).code).toBe(2);
 });
 
 test("a script that lacks a fi gets no answer", async () => {
