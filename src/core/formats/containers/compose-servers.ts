@@ -26,6 +26,7 @@ import { hasPlaceholder } from "./env-variables.ts";
 import { type ImageVersion, isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import {
   listConfigSources,
+  listDataSources,
   mayHoldConfig,
   parsePortMappings,
   parsePublishedPorts,
@@ -49,6 +50,7 @@ export interface ComposeServer extends ContainerServer {
   readonly isOpen?: true;
   /** The paths on the host of the zoo.cfg files that it mounts. */
   readonly configSources?: readonly string[];
+  readonly dataSources?: readonly string[];
   /** The number of replicas. For a global Swarm service, 2 stands for "more than one". */
   readonly copies: number;
   readonly version: ImageVersion | undefined;
@@ -107,6 +109,7 @@ export async function readCompose(
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
       configSources: [...listConfigSources(fields["volumes"]), ...listConfigFiles(project, service)],
+      dataSources: listDataSources(fields["volumes"]),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.definitionLine }),

@@ -35,12 +35,24 @@ export function suppliesConfig(volumes: unknown): boolean {
 
 /** The paths on the host of the files that the volumes mount as zoo.cfg, alone or with their folder. */
 export function listConfigSources(volumes: unknown): string[] {
-  return (Array.isArray(volumes) ? volumes : []).flatMap((volume) => {
+  return parseMounts(volumes).flatMap(({ source, target }) => {
+    if (configFile.test(target)) return [source];
+    const isConfigFolder = /\/conf\/?$/.test(target) && /[./~$\\]/.test(source);
+    return isConfigFolder ? [`${source}/zoo.cfg`] : [];
+  });
+}
+
+/** The folders on the host and the named volumes that are mounted at a path such as `/data`. */
+export function listDataSources(volumes: unknown): string[] {
+  const mounts = parseMounts(volumes).filter(({ target }) => /data|\/var\/lib\/zookeeper/i.test(target));
+  return mounts.map(({ source }) => source).filter((source) => source !== "");
+}
+
+function parseMounts(volumes: unknown): { source: string; target: string }[] {
+  return (Array.isArray(volumes) ? volumes : []).map((volume) => {
     const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(volume)) ?? [];
     const { source = from, target = to } = fieldsOf(volume);
-    if (configFile.test(String(target))) return [String(source)];
-    const isConfigFolder = /\/conf\/?$/.test(String(target)) && /[./~$\\]/.test(String(source));
-    return isConfigFolder ? [`${source}/zoo.cfg`] : [];
+    return { source: String(source), target: String(target) };
   });
 }
 

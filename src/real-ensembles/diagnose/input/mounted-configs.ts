@@ -11,6 +11,9 @@ export function markMountedConfigs(files: InputFile[]): InputFile[] {
 
 function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): InputFile[] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
+  // Containers with the same data volume may share their dataDir after all.
+  const volumes = containers.flatMap(({ dataSources }) => [...new Set(dataSources)]);
+  if (new Set(volumes).size < volumes.length) return [];
   const sources = containers.flatMap(({ configSources }) => configSources ?? []);
   const folder = file.replace(/[^/\\]*$/, "");
   return sources.flatMap((source) => findConfig(source, folder, configs) ?? []);
