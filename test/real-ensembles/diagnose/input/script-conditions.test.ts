@@ -123,6 +123,7 @@ test.each([
   ["its function is called again", `up() {\n${start("$1", 1)}\n}\nup a\nup b`, 3],
   ["break may skip its next turn", `for attempt in 1 2 3; do\n${start(1)} && break\ndone`, 3],
   ["its loop has unknown turns", `for host in $HOSTS; do\n${start("$host", 1)}\ndone`, 3],
+  ["it repeats with an unknown list", `up() {\nLIST=$(cat list)\n${start("$1", 1)}\n}\nup a\nup b`, 4],
   ["its list is in an env file", "docker run -e ZOO_MY_ID=1 --env-file zk.env zookeeper:3.9", 2],
 ])("the report is inconclusive, and names the line of a command, if %s", async (_, commands, line) => {
   const { code, out } = await diagnose(`${list}\n${commands}`, "--json");
