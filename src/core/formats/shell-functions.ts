@@ -4,8 +4,7 @@ import { listCommands, type ShellFunction, type Statement } from "./shell-blocks
 import { joinWords, type WrittenCommand } from "./shell-syntax.ts";
 
 /** A function and its local variables. */
-interface Scope {
-  readonly name: string;
+interface Scope extends ShellFunction {
   readonly locals: readonly string[];
 }
 
@@ -16,7 +15,7 @@ export class ScriptFunctions {
 
   constructor(statements: readonly Statement[]) {
     for (const definition of statements.filter((statement) => statement.kind === "function")) {
-      const scope = { name: definition.name, locals: listLocals(definition) };
+      const scope = { ...definition, locals: listLocals(definition) };
       for (const command of listCommands(definition.body)) {
         this.#scopes.set(command, scope);
         for (const word of listPossibleCalls(command))
@@ -38,8 +37,11 @@ export class ScriptFunctions {
   }
 }
 
+/** `declare -g` sets a global variable, and `declare -p` only prints one. */
+const localDeclaration = /^(?:local|declare) (?!-\w*[gp])/;
+
 export function listLocals({ body }: ShellFunction): string[] {
-  const declarations = listCommands(body).filter(({ words }) => /^(?:local|declare) (?!-\w*g)/.test(joinWords(words)));
+  const declarations = listCommands(body).filter(({ words }) => localDeclaration.test(joinWords(words)));
   return declarations.flatMap(({ words }) => words.map(({ text }) => text.replace(/=.*/s, "")));
 }
 

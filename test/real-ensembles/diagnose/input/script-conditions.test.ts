@@ -229,8 +229,18 @@ test.each([
   expect((await diagnose(script)).code).toBe(code);
 });
 
-test("declare -g changes the global id", async () => {
-  const script = `${list}\nID=1\nchange() { declare -g ID=7; }\nchange\n${start(1, "$ID")}`;
+test.each([
+  [`main() { if [ "$1" = spare ]; then ID=7; fi; up; }\nmain`, 2],
+  [`main() { [ -n "$SPARE" ] && ID=7; up; }\nmain`, 2],
+  ["second() { local ID=2; up; }\nup\nsecond", 2],
+  ["spare() { local ID=7; up; }\nspare", 1],
+  ["main() { ID=7; up || up; }\nmain", 1],
+])("a function knows a caller's id only if every call gets it: %j gives %i", async (rest, code) => {
+  expect((await diagnose(`${list}\nup() { ${start(1, `\${ID:-1}`)}; }\n${rest}`)).code).toBe(code);
+});
+
+test.each(["declare -g ID=7", "ID=7; declare -p ID"])("%s in a function changes the global id", async (body) => {
+  const script = `${list}\nID=1\nchange() { ${body}; }\nchange\n${start(1, "$ID")}`;
   expect((await diagnose(script)).code).toBe(2);
 });
 
