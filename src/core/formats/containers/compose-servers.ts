@@ -50,6 +50,7 @@ export interface ComposeServer extends ContainerServer {
   readonly isOpen?: true;
   /** The paths on the host of the zoo.cfg files that it mounts. */
   readonly configSources?: readonly string[];
+  /** The folders on the host and the named volumes that may hold its dataDir. */
   readonly dataSources?: readonly string[];
   /** The number of replicas. For a global Swarm service, 2 stands for "more than one". */
   readonly copies: number;

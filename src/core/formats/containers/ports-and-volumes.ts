@@ -42,9 +42,12 @@ export function listConfigSources(volumes: unknown): string[] {
   });
 }
 
-/** The folders on the host and the named volumes that are mounted at a path such as `/data`. */
+/** Such as `/data`, `/datalog` or `/tmp/zookeeper`. */
+const dataFolder = /data|\/var\/lib\/zookeeper|\/(?:zookeeper|zk)\/?$/i;
+
+/** The folders on the host and the named volumes that may hold the dataDir. */
 export function listDataSources(volumes: unknown): string[] {
-  const mounts = parseMounts(volumes).filter(({ target }) => /data|\/var\/lib\/zookeeper/i.test(target));
+  const mounts = parseMounts(volumes).filter(({ target }) => dataFolder.test(target));
   return mounts.map(({ source }) => source).filter((source) => source !== "");
 }
 
