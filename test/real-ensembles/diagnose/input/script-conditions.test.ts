@@ -239,6 +239,18 @@ test.each([
   expect((await diagnose(`${list}\nup() { ${start(1, `\${ID:-1}`)}; }\n${rest}`)).code).toBe(code);
 });
 
+test.each([
+  ["", "main() { ID=0; up; }\nmain"],
+  ["ID=0", `ID=\${1:-$ID}\nup`],
+])("the placeholder id 0 is no fault in a function, between %j and %j", async (above, below) => {
+  expect((await diagnose(`${list}\n${above}\nup() { ${start(1, "$ID")}; }\n${below}`)).code).toBe(2);
+});
+
+test("a function keeps its own default for an argument of main", async () => {
+  const script = `${list}\nup() { ${start(1, `\${ID:-1}`)}; }\nmain() { ID=$1; up; }\nmain "$@"`;
+  expect((await diagnose(script)).code).toBe(0);
+});
+
 test.each(["declare -g ID=7", "ID=7; declare -p ID"])("%s in a function changes the global id", async (body) => {
   const script = `${list}\nID=1\nchange() { ${body}; }\nchange\n${start(1, "$ID")}`;
   expect((await diagnose(script)).code).toBe(2);
