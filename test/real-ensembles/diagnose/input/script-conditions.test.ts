@@ -201,6 +201,7 @@ test.each([
   ...localIds,
   "main() { ID=7; up; }",
   "main() { for ID in 1 7; do up; done; }",
+  "node() { ID=$1; up; }\nmain() { node 1; node 7; }",
 ])("the id of a caller above the function gets no answer in %j", async (main) => {
   expect((await diagnose(`${list}\nID=1\n${main}\nup() { ${start(1, "$ID")}; }\nmain`)).code).toBe(2);
 });
