@@ -26,8 +26,9 @@ import { hasPlaceholder } from "./env-variables.ts";
 import { type ImageVersion, isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import {
   listConfigSources,
-  listDataSources,
+  type Mount,
   mayHoldConfig,
+  parseMounts,
   parsePortMappings,
   parsePublishedPorts,
   suppliesConfig,
@@ -50,8 +51,7 @@ export interface ComposeServer extends ContainerServer {
   readonly isOpen?: true;
   /** The paths on the host of the zoo.cfg files that it mounts. */
   readonly configSources?: readonly string[];
-  /** The folders on the host and the named volumes that may hold its dataDir. */
-  readonly dataSources?: readonly string[];
+  readonly mounts?: readonly Mount[];
   /** The number of replicas. For a global Swarm service, 2 stands for "more than one". */
   readonly copies: number;
   readonly version: ImageVersion | undefined;
@@ -110,7 +110,7 @@ export async function readCompose(
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
       configSources: [...listConfigSources(fields["volumes"]), ...listConfigFiles(project, service)],
-      dataSources: listDataSources(fields["volumes"]),
+      mounts: parseMounts(fields["volumes"]),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.definitionLine }),

@@ -42,16 +42,13 @@ export function listConfigSources(volumes: unknown): string[] {
   });
 }
 
-/** Such as `/data`, `/datalog` or `/tmp/zookeeper`. */
-const dataFolder = /data|\/var\/lib\/zookeeper|\/(?:zookeeper|zk)\/?$/i;
-
-/** The folders on the host and the named volumes that may hold the dataDir. */
-export function listDataSources(volumes: unknown): string[] {
-  const mounts = parseMounts(volumes).filter(({ target }) => dataFolder.test(target));
-  return mounts.map(({ source }) => source).filter((source) => source !== "");
+export interface Mount {
+  /** A path on the host, or the name of a volume. Empty for an anonymous volume. */
+  readonly source: string;
+  readonly target: string;
 }
 
-function parseMounts(volumes: unknown): { source: string; target: string }[] {
+export function parseMounts(volumes: unknown): Mount[] {
   return (Array.isArray(volumes) ? volumes : []).map((volume) => {
     const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(volume)) ?? [];
     const { source = from, target = to } = fieldsOf(volume);

@@ -1,6 +1,7 @@
 import { listLines, type NamedText } from "../../../core/formats/containers/compose-files.ts";
 import type { Neighbours } from "../../../core/formats/containers/compose-servers.ts";
 import type { IgnoredVariable } from "../../../core/formats/containers/entrypoint.ts";
+import type { Mount } from "../../../core/formats/containers/ports-and-volumes.ts";
 import { parseServerAddress, type ServerAddress } from "../../../core/formats/containers/server-line.ts";
 import { isWildcard, selectOnHost } from "../../../core/formats/hosts.ts";
 import { type Property, readProperties } from "../../../core/formats/java-properties.ts";
@@ -71,8 +72,8 @@ export interface ConfigFile {
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** The container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /** A container of the input mounts it, so its paths are those of that container. */
-  readonly isMounted?: boolean;
+  /** Set if a container of the input mounts this file: all mounts of that container. */
+  readonly mounts?: readonly Mount[];
   /** Some settings may be missing, because the input does not show their values. */
   readonly isPartial?: boolean;
   /** The server that gave these settings in response to `conf`. */

@@ -1,22 +1,35 @@
 /** Finds the zoo.cfg files that containers mount. Their paths, such as `dataDir`, are those of a container. */
 
+import type { Mount } from "../../../core/formats/containers/ports-and-volumes.ts";
 import type { Input, InputFile } from "./read-input.ts";
 
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
-  const mounted = new Set(files.flatMap((file) => findMountedConfigs(file, configs)));
-  const mark = (input: Input) => (input.kind === "config" ? { ...input, isMounted: true } : input);
-  return files.map((one) => (mounted.has(one) ? { ...one, inputs: one.inputs.map(mark) } : one));
+  const mountsByConfig = new Map(files.flatMap((file) => findMountedConfigs(file, configs)));
+  return files.map((one) => {
+    const mounts = mountsByConfig.get(one);
+    if (!mounts) return one;
+    return {
+      ...one,
+      inputs: one.inputs.map((input): Input => (input.kind === "config" ? { ...input, mounts } : input)),
+    };
+  });
 }
 
-function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): InputFile[] {
+/** Returns each zoo.cfg with all mounts of its container. */
+function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): [InputFile, Mount[]][] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
-  // Containers with the same data volume may share their dataDir after all.
-  const volumes = containers.flatMap(({ dataSources }) => [...new Set(dataSources)]);
-  if (new Set(volumes).size < volumes.length) return [];
-  const sources = containers.flatMap(({ configSources }) => configSources ?? []);
   const folder = file.replace(/[^/\\]*$/, "");
-  return sources.flatMap((source) => findConfig(source, folder, configs) ?? []);
+  // `./data` and `$PWD/data` mean another folder in each directory.
+  const locate = ({ source, target }: Mount) => ({
+    source: /^(?:\/|$)/.test(source) ? source : folder + source,
+    target,
+  });
+  return containers.flatMap(({ configSources = [], mounts = [] }) =>
+    configSources
+      .flatMap((source) => findConfig(source, folder, configs) ?? [])
+      .map((config): [InputFile, Mount[]] => [config, mounts.map(locate)]),
+  );
 }
 
 /** A source that fits several files, as `$DIR/zoo.cfg` may, does not prove that any of them is mounted. */

@@ -13,10 +13,11 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   basis: "observed",
   check(facts) {
     // A container has its own file system, and a relative path depends on the working directory.
-    const own = settingsByHost("dataDir", facts).filter(
-      ({ config, value }) => config.ignored === undefined && !config.isMounted && /^(?:\/|[a-z]:)/i.test(value),
-    );
-    return groupBy(own, ({ host, value }) => `${host} ${value.replace(/\/+$/, "")}`).flatMap((group) => {
+    const own = settingsByHost("dataDir", facts)
+      .filter(({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value))
+      .map((one) => ({ ...one, volume: findVolume(one.value, one.config) }))
+      .filter(({ config, volume }) => !config.mounts || volume !== "");
+    return groupBy(own, ({ host, value, volume }) => `${host} ${withSlash(value)} ${volume}`).flatMap((group) => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
       // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
@@ -43,3 +44,12 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
     },
   ],
 };
+
+const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
+
+/** The source of the mount that holds a container's dataDir. Empty if there is none. */
+function findVolume(dataDir: string, { mounts = [] }: ConfigFile): string {
+  const around = mounts.filter(({ target }) => withSlash(dataDir).startsWith(withSlash(target)));
+  const [innermost] = around.toSorted((a, b) => b.target.length - a.target.length);
+  return innermost?.source ?? "";
+}
