@@ -6,6 +6,8 @@ import type { Input, InputFile } from "./read-input.ts";
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
   const mountsByConfig = new Map(files.flatMap((file) => findMountedConfigs(file, configs)));
+  // A single container may only try out the file of a server that runs on the host.
+  if (mountsByConfig.size < 2) return files;
   return files.map((one) => {
     const mounts = mountsByConfig.get(one);
     if (!mounts) return one;
