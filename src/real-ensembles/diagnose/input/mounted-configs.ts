@@ -22,9 +22,11 @@ export function markMountedConfigs(files: InputFile[]): InputFile[] {
 function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): [InputFile, Mount[]][] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
   const folder = file.replace(/[^/\\]*$/, "");
-  // `./data` and `$PWD/data` mean another folder in each directory.
+  // `./data`, `$PWD/data` and a named volume of Compose differ by directory. A script's named volume does not.
+  const isScript = containers.some(({ command }) => command);
+  const isGlobal = (source: string) => /^(?:[/~]|\$\{?HOME\b|$)/.test(source) || (isScript && /^\w/.test(source));
   const locate = ({ source, target }: Mount) => ({
-    source: /^(?:\/|$)/.test(source) ? source : folder + source,
+    source: isGlobal(source) ? source : (folder + source).replace(/[^/\\]+[/\\]\.\.\//, ""),
     target,
   });
   return containers.flatMap(({ configSources = [], mounts = [] }) =>
