@@ -46,6 +46,10 @@ export interface ConfigLine {
   readonly evidence: Evidence;
 }
 
+export interface MountingContainer {
+  readonly mounts: readonly Mount[];
+}
+
 export interface ConfigFile {
   readonly file: string;
   readonly lines: readonly ConfigLine[];
@@ -72,8 +76,8 @@ export interface ConfigFile {
   readonly forwarded?: ReadonlyMap<number, number> | undefined;
   /** The container may get more settings from a file or command that is not in the input. */
   readonly isOpen?: boolean;
-  /** Set if a container of the input mounts this file: all mounts of that container. */
-  readonly mounts?: readonly Mount[];
+  /** The containers of the input that mount this file. */
+  readonly mountedBy?: readonly MountingContainer[];
   /** Some settings may be missing, because the input does not show their values. */
   readonly isPartial?: boolean;
   /** The server that gave these settings in response to `conf`. */

@@ -1,39 +1,57 @@
 /** Finds the zoo.cfg files that containers mount. Their paths, such as `dataDir`, are those of a container. */
 
-import type { Mount } from "../../../core/formats/containers/ports-and-volumes.ts";
+import type { MountingContainer } from "../evidence/zoo-cfg.ts";
 import type { Input, InputFile } from "./read-input.ts";
+
+interface MountedConfig {
+  readonly config: InputFile;
+  readonly container: MountingContainer;
+}
 
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
-  const mountsByConfig = new Map(files.flatMap((file) => findMountedConfigs(file, configs)));
+  const mounted = files.flatMap((file) => findMountedConfigs(file, configs));
   // A single container may only try out the file of a server that runs on the host.
-  if (mountsByConfig.size < 2) return files;
+  if (new Set(mounted.map(({ config }) => config)).size < 2) return files;
   return files.map((one) => {
-    const mounts = mountsByConfig.get(one);
-    if (!mounts) return one;
+    const mountedBy = mounted.filter(({ config }) => config === one).map(({ container }) => container);
+    if (mountedBy.length === 0) return one;
     return {
       ...one,
-      inputs: one.inputs.map((input): Input => (input.kind === "config" ? { ...input, mounts } : input)),
+      inputs: one.inputs.map((input): Input => (input.kind === "config" ? { ...input, mountedBy } : input)),
     };
   });
 }
 
-/** Returns each zoo.cfg with all mounts of its container. */
-function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): [InputFile, Mount[]][] {
+function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): MountedConfig[] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
   const folder = file.replace(/[^/\\]*$/, "");
-  // `./data`, `$PWD/data` and a named volume of Compose differ by directory. A script's named volume does not.
   const isScript = containers.some(({ command }) => command);
+  // `./data`, `$PWD/data` and a named volume of Compose differ by directory. A script's named volume does not.
   const isGlobal = (source: string) => /^(?:[/~]|\$\{?HOME\b|$)/.test(source) || (isScript && /^\w/.test(source));
-  const locate = ({ source, target }: Mount) => ({
-    source: isGlobal(source) ? source : (folder + source).replace(/[^/\\]+[/\\]\.\.\//, ""),
-    target,
+  const locate = (source: string) => normalizePath(isGlobal(source) ? source : folder + source);
+  // Compose resolves `./` from its own folder, but a script may run anywhere.
+  const isExact = (source: string) => !isScript && /^\.\.?\/[^$]*$/.test(source);
+  const findSource = (source: string) =>
+    isExact(source)
+      ? configs.find((config) => normalizePath(config.file) === locate(source))
+      : findConfig(source, folder, configs);
+
+  return containers.flatMap(({ configSources = [], mounts = [] }) => {
+    const container = { mounts: mounts.map(({ source, target }) => ({ source: locate(source), target })) };
+    return configSources.flatMap((source) => findSource(source) ?? []).map((config) => ({ config, container }));
   });
-  return containers.flatMap(({ configSources = [], mounts = [] }) =>
-    configSources
-      .flatMap((source) => findConfig(source, folder, configs) ?? [])
-      .map((config): [InputFile, Mount[]] => [config, mounts.map(locate)]),
-  );
+}
+
+/** Gives `a/b` for `./a/x/../b/`. The library must run in browsers, which have no `node:path`. */
+function normalizePath(path: string): string {
+  const names: string[] = [];
+  for (const name of path.split(/[/\\]/)) {
+    const canGoUp = names.length > 0 && names.at(-1) !== "..";
+    if (name === ".." && canGoUp) names.pop();
+    else if (name !== "" && name !== ".") names.push(name);
+  }
+  return (path.startsWith("/") ? "/" : "") + names.join("/");
 }
 
 /** A source that fits several files, as `$DIR/zoo.cfg` may, does not prove that any of them is mounted. */

@@ -2,7 +2,7 @@ import { isLoopback } from "../../../../core/formats/hosts.ts";
 import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { settingsByHost } from "../../analysis/config-checks.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
+import type { ConfigFile, MountingContainer } from "../../evidence/zoo-cfg.ts";
 import { findingFromFiles } from "../../facts/facts.ts";
 
 export const sharedFolderRule: Rule<"shared-folder"> = {
@@ -15,8 +15,7 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
     // A container has its own file system, and a relative path depends on the working directory.
     const own = settingsByHost("dataDir", facts)
       .filter(({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value))
-      .map((one) => ({ ...one, volume: findVolume(one.value, one.config) }))
-      .filter(({ config, volume }) => !config.mounts || volume !== "");
+      .flatMap((one) => listVolumes(one.value, one.config).map((volume) => ({ ...one, volume })));
     return groupBy(own, ({ host, value, volume }) => `${host} ${withSlash(value)} ${volume}`).flatMap((group) => {
       const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
       const evidence = group.map((one) => one.evidence);
@@ -47,8 +46,17 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
 
 const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
 
+const diskOfHost = "";
+
+/** The volumes in which another server may have the same dataDir. */
+function listVolumes(dataDir: string, { mountedBy }: ConfigFile): string[] {
+  if (!mountedBy) return [diskOfHost];
+  const sources = mountedBy.map((container) => findVolume(dataDir, container));
+  return [...new Set(sources)].filter((source) => source !== "");
+}
+
 /** The source of the mount that holds a container's dataDir. Empty if there is none. */
-function findVolume(dataDir: string, { mounts = [] }: ConfigFile): string {
+function findVolume(dataDir: string, { mounts }: MountingContainer): string {
   const around = mounts.filter(({ target }) => withSlash(dataDir).startsWith(withSlash(target)));
   const [innermost] = around.toSorted((a, b) => b.target.length - a.target.length);
   return innermost?.source ?? "";
