@@ -8,6 +8,12 @@ interface MountedConfig {
   readonly container: MountingContainer;
 }
 
+/** The Compose file or script that names a source. */
+interface Origin {
+  readonly folder: string;
+  readonly isScript: boolean;
+}
+
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
   const mounted = files.flatMap((file) => findMountedConfigs(file, configs));
@@ -25,25 +31,23 @@ export function markMountedConfigs(files: InputFile[]): InputFile[] {
 
 function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): MountedConfig[] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
-  const folder = file.replace(/[^/\\]*$/, "");
-  const isScript = containers.some(({ command }) => command);
-  // `./data`, `$PWD/data` and a named volume of Compose differ by directory. A script's named volume does not.
-  const isGlobal = (source: string) => /^(?:[/~]|\$\{?HOME\b|$)/.test(source) || (isScript && /^\w/.test(source));
-  const locate = (source: string) => normalizePath(isGlobal(source) ? source : folder + source);
-  // Compose resolves `./` from its own folder, but a script may run anywhere.
-  const isExact = (source: string) => !isScript && /^\.\.?\/[^$]*$/.test(source);
-  const findSource = (source: string) =>
-    isExact(source)
-      ? configs.find((config) => normalizePath(config.file) === locate(source))
-      : findConfig(source, folder, configs);
-
+  const origin = { folder: file.replace(/[^/\\]*$/, ""), isScript: containers.some(({ command }) => command) };
   return containers.flatMap(({ configSources = [], mounts = [] }) => {
-    const container = { mounts: mounts.map(({ source, target }) => ({ source: locate(source), target })) };
-    return configSources.flatMap((source) => findSource(source) ?? []).map((config) => ({ config, container }));
+    const container = { mounts: mounts.map(({ source, target }) => ({ source: locate(source, origin), target })) };
+    const found = configSources.flatMap((source) => findConfig(source, origin, configs) ?? []);
+    return found.map((config) => ({ config, container }));
   });
 }
 
-/** Gives `a/b` for `./a/x/../b/`. The library must run in browsers, which have no `node:path`. */
+/** `./data`, `$PWD/data` and a named volume of Compose differ by directory. A script's named volume does not. */
+function locate(source: string, { folder, isScript }: Origin): string {
+  const isAnonymous = source === "";
+  if (isAnonymous) return source;
+  const isGlobal = /^(?:[/~]|\$\{?HOME\b)/.test(source) || (isScript && /^\w/.test(source));
+  return normalizePath(isGlobal ? source : folder + source.replace(/^\$\{?PWD\b\}?/, "."));
+}
+
+/** Gives `./a/b` for `a/x/../b/`. The library must run in browsers, which have no `node:path`. */
 function normalizePath(path: string): string {
   const names: string[] = [];
   for (const name of path.split(/[/\\]/)) {
@@ -51,11 +55,18 @@ function normalizePath(path: string): string {
     if (name === ".." && canGoUp) names.pop();
     else if (name !== "" && name !== ".") names.push(name);
   }
-  return (path.startsWith("/") ? "/" : "") + names.join("/");
+  return (path.startsWith("/") ? "/" : "./") + names.join("/");
+}
+
+/** By default, a relative path of Compose starts at the file's folder. A script may run anywhere. */
+function findConfig(source: string, origin: Origin, configs: readonly InputFile[]): InputFile | undefined {
+  const isRelative = /^\.\.?\/[^$]*$/.test(source);
+  if (origin.isScript || !isRelative) return findByLastNames(source, origin.folder, configs);
+  return configs.find(({ file }) => normalizePath(file) === locate(source, origin));
 }
 
 /** A source that fits several files, as `$DIR/zoo.cfg` may, does not prove that any of them is mounted. */
-function findConfig(source: string, folder: string, configs: readonly InputFile[]): InputFile | undefined {
+function findByLastNames(source: string, folder: string, configs: readonly InputFile[]): InputFile | undefined {
   let fitting = configs.filter(({ file }) => endsAlike(source, file, 2));
   // The third name from the end tells `zk1/conf/zoo.cfg` from `zk2/conf/zoo.cfg`.
   if (fitting.length > 1) fitting = fitting.filter(({ file }) => endsAlike(source, file, 3));
