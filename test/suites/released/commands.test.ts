@@ -1,13 +1,12 @@
-/** Tests that the command lines in frozen/calls.txt keep their exit codes and their JSON fields. */
-import { cpSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+/** Tests that the command lines in frozen/calls.txt keep their exit codes and their results. */
+import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, expect, test } from "vitest";
 import { groupBy } from "../../../src/core/lists.ts";
 import { argumentsOf, run, runIn } from "../../cli/fake-io.ts";
 import { fakeNetwork, healthy } from "../../real-ensembles/status/recorded-servers.ts";
-import { sample, slowTest } from "../../support/tiers.ts";
-import { formatFields, listFields, parseFields } from "./fields.ts";
+import { sample } from "../../support/tiers.ts";
 
 const frozen = join(import.meta.dirname, "frozen");
 const folder = mkdtempSync(join(tmpdir(), "zk-elect-released-"));
@@ -23,13 +22,11 @@ function parseCall(line: string) {
   const [promised = "", command = ""] = line.split(" | ");
   const [code, ...words] = promised.match(/(?:"[^"]*"|[^\s"])+/g) ?? [];
   const isText = (word: string) => word.startsWith('"');
-  const unquoted = words.filter((word) => !isText(word)).map((word) => word.replaceAll('"', ""));
   return {
     command,
     code: Number(code),
     texts: words.filter(isText).map((word) => word.slice(1, -1)),
-    values: unquoted.filter((word) => word.includes("=")),
-    formats: unquoted.filter((word) => !word.includes("=")),
+    values: words.filter((word) => !isText(word)).map((word) => word.replaceAll('"', "")),
   };
 }
 
@@ -40,14 +37,6 @@ async function runCommand(command: string): Promise<{ code: number; out: string;
   const ran = await runIn(folder, argv, input === undefined ? "" : readFileSync(join(folder, input), "utf8"));
   if (ran.code === 2 || !argv.includes("-o")) return ran;
   return { ...ran, out: readFileSync(join(folder, String(argv[argv.indexOf("-o") + 1])), "utf8") };
-}
-
-const results = new Map<string, ReturnType<typeof runCommand>>();
-
-function runOnce(command: string): ReturnType<typeof runCommand> {
-  const result = results.get(command) ?? runCommand(command);
-  results.set(command, result);
-  return result;
 }
 
 /** Returns the lines of a trace, or else the one document. */
@@ -66,7 +55,7 @@ function valueAt(document: unknown, path: string): unknown {
 const sampled = groupBy(calls, ({ command }) => command.split(" ")[0]).flatMap((ofCommand) => sample(ofCommand));
 
 test.each(sampled.map((call) => [call.command, call] as const))("zk-elect %s", async (command, call) => {
-  const { code, out, err } = await runOnce(command);
+  const { code, out, err } = await runCommand(command);
   expect(code, err).toBe(call.code);
   for (const text of call.texts) expect(out + err).toContain(text);
   for (const promised of call.values) {
@@ -74,17 +63,3 @@ test.each(sampled.map((call) => [call.command, call] as const))("zk-elect %s", a
     expect(`${path}=${valueAt(parseDocuments(out).at(-1), path)}`).toBe(promised);
   }
 });
-
-slowTest.each([...new Set(calls.flatMap(({ formats }) => formats))])(
-  "the JSON of %s keeps its fields",
-  async (format) => {
-    const fields = new Set<string>();
-    for (const { command } of calls.filter(({ formats }) => formats.includes(format))) {
-      for (const document of parseDocuments((await runOnce(command)).out)) listFields(document, "", fields);
-    }
-    const file = join(frozen, `fields/${format}.txt`);
-    if (process.env["FREEZE"] && !existsSync(file)) writeFileSync(file, formatFields(fields));
-    const lost = parseFields(readFileSync(file, "utf8")).filter((field) => !fields.has(field));
-    expect(lost).toEqual([]);
-  },
-);

@@ -1,4 +1,4 @@
-/** Tests that programs which were written for a released library still compile and run. */
+/** Tests that programs which follow docs/library.md compile and run. */
 import { spawnSync } from "node:child_process";
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, rmSync, symlinkSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,4 +1,4 @@
-// A program that calls every export of the library of 0.5.
+// A program that calls every export of the library.
 import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import {
@@ -32,7 +32,6 @@ async function readAll(text) {
   return lines;
 }
 
-// Since 0.1
 const cluster = await readScenario("servers: 3\nleader: 3\nsteps: [{ fail: [3] }]", "three.yaml");
 const events = [];
 const result = simulate(cluster, (event) => events.push(event));
@@ -57,7 +56,6 @@ await assert.rejects(
 );
 await assert.rejects(readAll(stored("traces/cut.ndjson")), (error) => error instanceof TraceError && error.line === 40);
 
-// Since 0.2
 const three = { servers: 3, leader: 3, steps: [{ fail: [3] }] };
 const ran = await run(three, { protocol: "raft", set: { "raft.preVote": true } });
 assert.equal(JSON.parse(traceText(ran).split("\n")[0]).protocol, "raft");
@@ -73,11 +71,9 @@ const { healthy, findings } = JSON.parse(await diagnose(files, { format: "json",
 assert.equal(healthy, false);
 assert.ok(findings.some(({ kind }) => kind === "unresolved"));
 
-// Since 0.3
 const { complete, violations } = check({ servers: 3 }, { slow: 2, property: ["one-leader"] });
 assert.deepEqual([complete, violations[0].property], [true, "one-leader"]);
 
-// Since 0.5
 const diskFiles = readdirSync(new URL("disks/with-hole", import.meta.url), { recursive: true })
   .map((name) => `disks/with-hole/${name.replaceAll("\\", "/")}`)
   .filter((name) => /myid|version-2\//.test(name));
@@ -85,16 +81,13 @@ const disks = Object.fromEntries(diskFiles.map((name) => [name, readFileSync(new
 assert.equal(JSON.parse(await diagnose(disks, { format: "json" })).findings[0].kind, "data-hole");
 assert.equal(simulate({ servers: [{ sid: 1, history: [["1:1", "1:8"]] }, { sid: 2, damaged: true }] }).leader, 1);
 
-// Since 1.3
 const twoLeadersFail = { servers: 5, steps: [{ fail: "leader" }, { fail: "leader" }] };
 assert.equal(simulate(twoLeadersFail).leader, 3);
 assert.equal((await run({ servers: 3, leader: 3, steps: [{ pause: ["leader"] }] })).result.leader, 2);
 
-// Since 1.4
 const leaderReturns = simulate({ servers: 3, steps: [{ stop: "leader" }, { start: "leader" }] });
 assert.deepEqual([leaderReturns.leader, leaderReturns.servers[2].state], [2, "FOLLOWING"]);
 
-// Since 1.14
 const leaderFails = { servers: 5, steps: [{ start: "all" }, { fail: "leader" }] };
 const readFirst = await run(await readScenario(JSON.stringify(leaderFails), "roles.json"), { protocol: "curator" });
 assert.equal(readFirst.result.leader, (await run(leaderFails, { protocol: "curator" })).result.leader);

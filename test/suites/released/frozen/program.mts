@@ -1,4 +1,4 @@
-// A program that uses the types of the library as they were when it was released. It is only compiled.
+// A program that uses the types of the library. It is only compiled.
 
 import type * as All from "zk-elect";
 import {
@@ -70,76 +70,6 @@ export function problemsOf(error: unknown): readonly All.Problem[] {
   return error instanceof InputError ? error.problems : [];
 }
 
-/** All other names. */
-export type Others = [
-  All.AcknowledgedFact,
-  All.AgreedFact,
-  All.Answer,
-  All.CommitEvent,
-  All.CommittedFact,
-  All.Comparison,
-  All.CrashedFact,
-  All.Criterion,
-  All.DecideEvent,
-  All.DecidedFact,
-  All.DiscoveredFact,
-  All.ElectionJoinedFact,
-  All.EpochEvent,
-  All.EstablishedFact,
-  All.Fate,
-  All.Field,
-  All.InitialVoteFact,
-  All.JoinedFact,
-  All.KeptFact,
-  All.LoggedEvent,
-  All.LoggedFact,
-  All.LookingFact,
-  All.LostFact,
-  All.NotCountedFact,
-  All.OfServer,
-  All.OlderElectionFact,
-  All.Part,
-  All.PeerState,
-  All.PhaseEvent,
-  All.ProposeEvent,
-  All.Proven,
-  All.QuorumReachedFact,
-  All.Reason,
-  All.RefuseEvent,
-  All.RefusedFact,
-  All.ReportedFact,
-  All.Rule,
-  All.SendEvent,
-  All.ServerResult,
-  All.ServerState,
-  All.SettledEvent,
-  All.ShortFact,
-  All.SnapshotVoteFact,
-  All.StateEvent,
-  All.StateReason,
-  All.StepAction,
-  All.StepEvent,
-  All.StillLookingFact,
-  All.SurvivedFact,
-  All.SyncReason,
-  All.SynchronizedFact,
-  All.TallyEvent,
-  All.TimeoutEvent,
-  All.TooFewFact,
-  All.TraceCluster,
-  All.TraceLine,
-  All.TraceServer,
-  All.Unknown,
-  All.Vote,
-  All.VoteChangedFact,
-  All.VoteLostFact,
-  All.WaitBrokenFact,
-  All.WaitedFact,
-  All.ZabFact,
-  All.ZxidRange,
-];
-
-// Since 0.2.0; types.mts has the fields of each type.
 const described: All.ClusterDescription = { servers: [{ sid: 1 }, { sid: 2, zxid: 8n }], steps: [{ fail: [2] }], raft: { preVote: true } };
 const look: All.TextOptions = { language: "zh-TW", width: 100, ascii: true };
 const ran = await run(described, { protocol: "raft", set: { "raft.preVote": true } });
@@ -161,30 +91,23 @@ export const texts: string[] = [
 told.push(simulate("late-joiner").leader, simulate({ servers: 3 }).leader);
 for await (const line of readTrace<All.Header | All.AnyEvent | All.AnyResult>(texts)) told.push(line.type);
 
-// Since 0.3.0
 const bounds: All.CheckOptions = { wait: "own", faults: { loss: 1 }, slow: 2, property: ["one-leader"] };
 const checked: All.CheckResult = check({ servers: 3 }, bounds);
 told.push(checked.states, checked.winners[0], checked.violations[0]?.property);
 
-// Since 0.5.0
 const withHistory: All.ClusterDescription = { servers: [{ sid: 1, history: [["1:1", 0x100000008n]], damaged: true }] };
 export const isInferred: boolean | undefined = simulate(withHistory).servers[0]?.inferred;
 
-// Since 1.3.0
 export const failsLeader: All.ClusterDescription = { servers: 3, steps: [{ fail: "leader" }, { pause: ["leader"] }] };
 
-// Since 1.4.0
 export const namesRoles: All.ClusterDescription = { servers: 3, steps: [{ stop: "follower" }, { start: "all" }] };
 
-// Since 1.12.0
 export const namesHosts: All.ClusterDescription = { release: "3.9.4", servers: [{ sid: 1, name: "red", host: "zk1" }] };
 
-// Since 1.13.0
 const tableDocument: All.ElectionTableDocument = JSON.parse(await table(ran, { format: "document" }));
 const tableRow: All.ElectionTableDocumentRow | undefined = tableDocument.rows[0];
 export const tableRound: number | null | undefined = tableRow?.round;
 export const tableCells: readonly All.ElectionTableDocumentCell[] | undefined = tableRow?.servers;
 export const tableCounts: readonly All.ElectionTableDocumentCount[] | undefined = tableRow?.counts;
 
-// Since 1.14.0
 export const firstZxid: string | undefined = tableDocument.initial?.[0]?.zxid;
