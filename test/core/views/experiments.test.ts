@@ -73,9 +73,11 @@ describe("a quiz whose usual questions all come before the failure", () => {
     expect(await print(quiz.replace("--json", "-f markdown"))).toMatch(/^\|.*S3 fails/m);
   });
 
-  test.each([6, 7])("accepts %i right answers", async (count) => {
-    const answers = questions.slice(0, count).map(({ answer }) => answer);
-    expect(await questionsOf(`${quiz} --answers ${answers}`)).toHaveLength(count);
+  test("is passed only with an answer to that question too", async () => {
+    const answers = questions.map(({ answer }) => answer);
+    const grade = async (given: unknown[]) => (await run(`${quiz} --answers ${given}`.split(" "))).code;
+    expect(await grade(answers)).toBe(0);
+    expect(await grade(answers.slice(0, -1))).toBe(1);
   });
 });
 
