@@ -37,8 +37,8 @@ describe("zk-elect compare", () => {
   test("prints one CSV row per protocol, with stable column names", async () => {
     const { out } = await run(["compare", "no-quorum", "-f", "csv", "--protocols", "zookeeper", "--runs", "3"]);
     expect(out.split("\r\n")).toEqual([
-      "protocol,leader,leading,eligible,messages,watches,attempts,unit,withoutLeaderMs,twoLeadersMs,twoLeadersUntil,write,decides,runs,leaders,writes,medianWithoutLeaderMs,medianTwoLeadersMs,medianTwoLeadersUntil,medianMessages,medianAttempts,worstWithoutLeaderMs,worstTwoLeadersMs,worstTwoLeadersUntil,worstMessages,worstAttempts,withoutServiceMs,medianWithoutServiceMs,worstWithoutServiceMs,withoutServiceUntil,medianWithoutServiceUntil,worstWithoutServiceUntil",
-      'zookeeper,,,none,5,,2,round,,0,,none,"the server with the highest epoch; on a tie, the highest zxid, then the highest server id (ZooKeeper 3.4 to 3.10)",1,none:1,none:1,,0,,5,2,,0,,5,2,,,,,,',
+      "protocol,leader,leading,eligible,messages,watches,attempts,unit,withoutLeaderMs,twoLeadersMs,twoLeadersUntil,write,decides,withoutServiceMs,withoutServiceUntil,runs,leaders,writes,medianWithoutLeaderMs,medianTwoLeadersMs,medianTwoLeadersUntil,medianMessages,medianAttempts,medianWithoutServiceMs,medianWithoutServiceUntil,worstWithoutLeaderMs,worstTwoLeadersMs,worstTwoLeadersUntil,worstMessages,worstAttempts,worstWithoutServiceMs,worstWithoutServiceUntil",
+      'zookeeper,,,none,5,,2,round,,0,,none,"the server with the highest epoch; on a tie, the highest zxid, then the highest server id (ZooKeeper 3.4 to 3.10)",,,1,none:1,none:1,,0,,5,2,,,,0,,5,2,,',
       "",
     ]);
   });
