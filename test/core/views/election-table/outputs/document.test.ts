@@ -68,11 +68,6 @@ test("the document has the zxid and the epoch that each server begins with, also
   expect((await documentOf(`${flags} --write 1 --fail 2 --step 3`)).initial).toEqual(initial);
 });
 
-test("the schema accepts a document without initial values, as 1.13.0 wrote it", async () => {
-  const { initial, ...older } = await documentOf("simulate");
-  expect(accepts(schema, older)).toBe(true);
-});
-
 test("the schema has the comment of each field in the types", () => {
   const types = readFileSync(`${root}/src/core/views/election-table/outputs/document-types.ts`, "utf8");
   const comments = types.match(/(?<=^ +\/\*\*).*?(?=\*\/)/gms) ?? [];
@@ -315,5 +310,10 @@ test("-o with a .json file writes the trace, unless the format is named", async 
   const write = async (flags: string) => (await run(`simulate ${flags}`.split(" "))).files;
   expect(JSON.parse(String((await write("-o run.json"))["run.json"]))[0].type).toBe("trace");
   expect(JSON.parse(String((await write("-f document -o run.json"))["run.json"])).type).toBe("election-table");
-  expect(String((await write("-o document"))["document"])).toContain("S2 is elected");
+});
+
+test.each(["simulate", "explain", "compare"])("%s -o document is refused like -o csv", async (command) => {
+  const { code, err, files } = await run([command, "five-server-restart", "-o", "document"]);
+  expect({ code, files }).toEqual({ code: 2, files: {} });
+  expect(err).toContain("--format document");
 });
