@@ -1,5 +1,5 @@
 import { InputError } from "../core/errors/input-error.ts";
-import { withMinFirstChunk } from "../core/text/detect-encoding.ts";
+import { withMinFirstChunk } from "../core/text/byte-chunks.ts";
 import {
   formatUnpackCommand,
   looksLikeGzip,

@@ -1,5 +1,5 @@
 import type { createGunzip } from "node:zlib";
-import { withMinFirstChunk } from "../../core/text/detect-encoding.ts";
+import { withMinFirstChunk } from "../../core/text/byte-chunks.ts";
 import { BrokenArchiveError } from "./byte-stream.ts";
 import { looksLikeGzip } from "./detect-binary-format.ts";
 

@@ -1,6 +1,6 @@
 import type { ErrorCode } from "../../core/errors/error-codes.ts";
 import { InputError } from "../../core/errors/input-error.ts";
-import { withMinFirstChunk } from "../../core/text/detect-encoding.ts";
+import { withMinFirstChunk } from "../../core/text/byte-chunks.ts";
 import { shellQuote } from "../../core/text/shell-quote.ts";
 import { looksLikeTar } from "./tar-headers.ts";
 

@@ -1,6 +1,6 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { InputError } from "../../core/errors/input-error.ts";
-import { looksLikeText } from "../../core/text/detect-encoding.ts";
+import { looksLikeText } from "../../core/text/byte-chunks.ts";
 import { type ArchiveEntry, type ArchiveListing, headLengthFor, type MemoryBudget, maxMegabytes } from "./archive.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";

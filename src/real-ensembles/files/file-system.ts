@@ -1,6 +1,7 @@
 import type { SiblingFileReader } from "../../core/formats/containers/compose-files.ts";
 import { maxLength } from "../../core/scenario/model/limits.ts";
-import { decodeStream, looksLikeText } from "../../core/text/detect-encoding.ts";
+import { looksLikeText } from "../../core/text/byte-chunks.ts";
+import { decodeStream } from "../../core/text/decode.ts";
 import type { ByteSource } from "../archives/byte-stream.ts";
 import { rejectUnreadableFormats } from "../archives/detect-binary-format.ts";
 import { fileError } from "./file-errors.ts";

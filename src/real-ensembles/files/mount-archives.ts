@@ -1,5 +1,6 @@
 import { InputError } from "../../core/errors/input-error.ts";
-import { decodeStream, withMinFirstChunk } from "../../core/text/detect-encoding.ts";
+import { withMinFirstChunk } from "../../core/text/byte-chunks.ts";
+import { decodeStream } from "../../core/text/decode.ts";
 import { type Archive, MemoryBudget } from "../archives/archive.ts";
 import type { ByteSource } from "../archives/byte-stream.ts";
 import { archiveKindOf } from "../archives/detect-archive-type.ts";

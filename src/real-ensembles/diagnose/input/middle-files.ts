@@ -5,7 +5,7 @@
 
 import { InputError } from "../../../core/errors/input-error.ts";
 import { groupBy } from "../../../core/lists.ts";
-import { withMinFirstChunk } from "../../../core/text/detect-encoding.ts";
+import { withMinFirstChunk } from "../../../core/text/byte-chunks.ts";
 import { commitPattern } from "../../logs/patterns/commits.ts";
 import { firstScanBytes } from "../../logs/read/line-scanner.ts";
 import type { LogSource } from "../../logs/read/read-log.ts";

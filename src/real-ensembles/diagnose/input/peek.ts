@@ -1,4 +1,4 @@
-import { detectUtf16 } from "../../../core/text/detect-encoding.ts";
+import { detectUtf16 } from "../../../core/text/decode.ts";
 import { shortenLongRuns } from "../../logs/long-words.ts";
 
 export interface FileHead {

@@ -1,4 +1,5 @@
-import { detectUtf16, withMinFirstChunk } from "../../../core/text/detect-encoding.ts";
+import { withMinFirstChunk } from "../../../core/text/byte-chunks.ts";
+import { detectUtf16 } from "../../../core/text/decode.ts";
 
 /** Matches the UTF-8 bytes of Unicode spaces from web pages, word processors and Chinese input methods. */
 const unicodeSpaceBytes = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;

@@ -1,4 +1,4 @@
-import { detectChineseEncoding } from "../../../core/text/detect-encoding.ts";
+import { detectChineseEncoding } from "../../../core/text/decode.ts";
 import { mapLines, stripCarriageReturn } from "./chunks.ts";
 
 const minSplitEntries = 3;

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { decodeStream } from "../../../src/core/text/detect-encoding.ts";
+import { decodeStream } from "../../../src/core/text/decode.ts";
 import { slowTest } from "../../support/tiers.ts";
 
 async function decodeInChunks(bytes: Uint8Array, chunkSize: number): Promise<string> {
