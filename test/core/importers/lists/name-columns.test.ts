@@ -87,19 +87,35 @@ describe("a heading", () => {
   });
 });
 
-describe("the note on an ignored column", () => {
+describe("a column with an unknown heading", () => {
   test.each([
-    "disk status",
-    "final state",
-    "current state (disk)",
-    "磁盘状态",
-  ])("%s says that its down server runs", async (heading) => {
-    const table = withColumn(heading, "up", "down");
-    const note = expect.stringContaining(`"${heading}". So S3 runs, although the input says "down".`);
+    ["etat", "down"],
+    ["final state", "crashed"],
+    ["磁盘状态", "宕机"],
+  ])("%s is refused if it says %s, and is read once it has the suggested name", async (heading, cell) => {
+    const { leader, note } = await simulate(withColumn(heading, "up", cell));
+    expect(leader).toBe("refused");
+    expect(note).toContain(`the column "${heading}" has the value "${cell}"`);
+    expect(note).toContain("rename the column to state");
+    expect(await simulate(withColumn("state", "up", cell))).toEqual({ leader: 1, note: "" });
+  });
+
+  test.each(["-", "N/A", "Off", "up", "slow disk"])("is harmless if it says %s", async (cell) => {
+    expect((await simulate(withColumn("etat", "up", cell))).leader).toBe(3);
+  });
+
+  test.each([
+    ["state", "up"],
+    ["failed", "no"],
+  ])("gets only a note next to the column %s", async (heading, cell) => {
+    const table = withColumn(`${heading},disk`, `${cell},up`, `${cell},down`);
+    const note = expect.stringContaining('"disk". So S3 runs, although the input says "down".');
     expect(await simulate(table)).toEqual({ leader: 3, note });
     expect((await simulate(table, "--lang", "zh-CN")).note).toContain("S3 仍按正常运行处理");
   });
+});
 
+describe("the note on an ignored column", () => {
   test.each([
     "--down 3",
     "--fail 3",
@@ -107,7 +123,7 @@ describe("the note on an ignored column", () => {
     "--leader 3 --fail leader",
     "--servers 2 --leader 1",
   ])("does not say that S3 runs with %s", async (flags) => {
-    expect((await simulate(withColumn("disk", "up", "down"), ...flags.split(" "))).note).toContain('"disk". If');
+    expect((await simulate(withColumn("port", "2181", "down"), ...flags.split(" "))).note).toContain('"port". If');
   });
 
   test("does not take a note about the leader for one about the server", async () => {
