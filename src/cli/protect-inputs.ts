@@ -20,10 +20,10 @@ export function protectInputs(io: Io): Io {
       return read(file);
     };
   };
-  const trackStdin = <T>(read: () => T) => {
-    return () => {
+  const trackStdin = <Arguments extends unknown[], T>(read: (...given: Arguments) => T) => {
+    return (...given: Arguments) => {
       hasReadStdin = true;
-      return read();
+      return read(...given);
     };
   };
   const check = (file: string) => {
@@ -35,7 +35,6 @@ export function protectInputs(io: Io): Io {
     ...io,
     stdin: trackStdin(io.stdin),
     stdinBytes: trackStdin(io.stdinBytes),
-    read: trackReads(io.read),
     readBytes: trackReads(io.readBytes),
     raw: trackReads(io.raw),
     create: (file) => {

@@ -1,10 +1,8 @@
+// The readers of logs load on first use, so that a program that only simulates does not carry them.
+
 import { InputError } from "../core/errors/input-error.ts";
 import type { TraceEvent, TraceLine } from "../core/trace/format/events.ts";
-import { diagnose as diagnoseFiles } from "../real-ensembles/diagnose/diagnose.ts";
-import { openLogs } from "../real-ensembles/diagnose/input/identify-logs.ts";
-import { formatDiagnosis } from "../real-ensembles/diagnose/report/format.ts";
 import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
-import { checkElectionsFound, createElectionFilter, traceElections } from "../real-ensembles/replay/elections.ts";
 import { readScenario } from "../wiring/protocols/parse-scenario.ts";
 import { createMemoryAccess, type Files, isStream, openFile } from "./in-memory-files.ts";
 import { type TextOptions, validateFormat } from "./options.ts";
@@ -31,6 +29,10 @@ export interface TraceLogsOptions {
  */
 export async function traceLogs(files: Files, { all, election, zone = 0 }: TraceLogsOptions = {}): Promise<Run> {
   checkFiles(files);
+  const { openLogs } = await import("../real-ensembles/diagnose/input/identify-logs.ts");
+  const { checkElectionsFound, createElectionFilter, traceElections } = await import(
+    "../real-ensembles/replay/elections.ts"
+  );
   const known = { members: [], timing: {}, zone };
   const sources = Object.keys(files).map((file) => openFile(file, files, () => {}));
   const logs = await openLogs(sources, known, { warn: () => {} });
@@ -69,6 +71,8 @@ export async function diagnose(files: Files, options: DiagnoseOptions = {}): Pro
   const format = validateFormat(options.format ?? "text", diagnoseFormats);
   const style = createStyle(options);
   checkFiles(files);
+  const { diagnose: diagnoseFiles } = await import("../real-ensembles/diagnose/diagnose.ts");
+  const { formatDiagnosis } = await import("../real-ensembles/diagnose/report/format.ts");
   const { diagnosis } = await diagnoseFiles(Object.keys(files), {
     open: (file, warn) => openFile(file, files, warn),
     zone,

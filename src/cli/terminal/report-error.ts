@@ -20,6 +20,9 @@ export function reportError(error: unknown, io: Io, language: Language): number 
   const faults = faultsOf(error);
   if (faults) {
     for (const fault of summarizeErrors(faults)) print(fault);
+    for (const [file, encoding] of io.guessedEncodings) {
+      if (faults.some((fault) => fault.file === file)) print({ file, fault: ["guessedEncoding", encoding] });
+    }
     return faults.length > 0 ? exitCode.badInput : exitCode.done;
   }
   const text = error instanceof Error ? error.message : String(error);

@@ -1,79 +1,106 @@
+/**
+ * Turns bytes into text. A byte order mark and valid UTF-8 speak for themselves. jschardet guesses the encoding of any
+ * other input, and is loaded only then, because its first answer takes 0.2 s.
+ */
+
+import * as jschardet from "jschardet";
 import { concatBytes, withMinFirstChunk } from "./byte-chunks.ts";
 
-/** The sample size: bytes for UTF-16, and two-byte characters for GBK and Big5. */
-const headLength = 4096;
+const fileEncodings = ["gb18030", "big5", "windows-1252"];
+/** A log has few Chinese words, which the detector would take for Western text. */
+const logEncodings = ["gb18030", "big5", "utf-8"];
+
+/** In bytes. */
+const sampleLength = 4096;
+const newline = 10;
 
 /**
- * Decodes UTF-8 and UTF-16, and GBK or Big5 if invalid UTF-8 looks like Chinese text. Other invalid bytes become
- * U+FFFD, so it never throws. Each chunk is consumed before the next is requested.
+ * Decodes a file or a pipe. Each chunk is consumed before the next is requested.
+ *
+ * @param onGuess called if the encoding is a guess
  */
-export async function* decodeStream(chunks: AsyncIterable<Uint8Array>): AsyncGenerator<string> {
+export async function* decodeStream(
+  chunks: AsyncIterable<Uint8Array>,
+  onGuess?: (encoding: string) => void,
+): AsyncGenerator<string> {
   const strict = new TextDecoder("utf-8", { fatal: true });
   let decoder: InstanceType<typeof TextDecoder> | undefined;
   let isFirst = true;
   /** The first bytes of a character that was cut in two at the end of the previous chunk. */
   let incompleteChar: Uint8Array = new Uint8Array(0);
   for await (const chunk of withMinFirstChunk(chunks, 2)) {
-    const utf16 = isFirst ? detectUtf16(chunk) : undefined;
+    const utf16 = isFirst ? findUtf16(chunk) : undefined;
     if (utf16) decoder = new TextDecoder(utf16);
     isFirst = false;
-    if (!decoder) {
-      try {
-        const text = strict.decode(chunk, { stream: true });
-        const latest = concatBytes(incompleteChar, chunk);
-        incompleteChar = latest.subarray(incompleteCharOffset(latest));
-        yield text;
-        continue;
-      } catch {
-        const bytes = concatBytes(incompleteChar, chunk);
-        decoder = new TextDecoder(detectChineseEncoding(bytes) ?? "utf-8");
-        yield decoder.decode(bytes, { stream: true });
-        continue;
-      }
+    if (decoder) {
+      yield decoder.decode(chunk, { stream: true });
+      continue;
     }
-    yield decoder.decode(chunk, { stream: true });
+    const bytes = concatBytes(incompleteChar, chunk);
+    try {
+      const text = strict.decode(chunk, { stream: true });
+      incompleteChar = bytes.subarray(incompleteCharOffset(bytes));
+      yield text;
+    } catch {
+      const encoding = guessEncoding(bytes, fileEncodings);
+      if (encoding !== "utf-8") onGuess?.(encoding);
+      decoder = new TextDecoder(encoding);
+      yield decoder.decode(bytes, { stream: true });
+    }
   }
   const rest = decoder ? decoder.decode() : new TextDecoder().decode(incompleteChar);
   if (rest !== "") yield rest;
 }
 
-export function decodeBytes(bytes: Uint8Array): string {
-  const text = new TextDecoder(detectUtf16(bytes) ?? "utf-8").decode(bytes);
-  const chineseEncoding = text.includes("\ufffd") ? detectChineseEncoding(bytes) : undefined;
-  return chineseEncoding ? new TextDecoder(chineseEncoding).decode(bytes) : text;
+/** Decodes a part of a log, or the beginning of a file that may be one. The last character may be cut off. */
+export function decodeLogText(bytes: Uint8Array): string {
+  return new TextDecoder(findUtf16(bytes) ?? findLogEncoding(bytes)).decode(bytes);
 }
 
-/** By the byte order mark, or by alternating zero bytes. */
-export function detectUtf16(bytes: Uint8Array): "utf-16le" | "utf-16be" | undefined {
-  if (bytes[0] === 0xff && bytes[1] === 0xfe) return "utf-16le";
-  if (bytes[0] === 0xfe && bytes[1] === 0xff) return "utf-16be";
-  const head = bytes.subarray(0, headLength - (headLength % 2));
-  if (!head.includes(0)) return undefined;
-  const zeros = [0, 0];
-  for (const [at, byte] of head.entries()) if (byte === 0) zeros[at % 2] = (zeros[at % 2] ?? 0) + 1;
-  const [even = 0, odd = 0] = zeros;
-  // ASCII text in UTF-16 has 50% zeros, but Chinese text has far fewer.
-  const minZeros = Math.max(1, head.length / 20);
-  if (odd >= minZeros && odd > 4 * even) return "utf-16le";
-  return even >= minZeros && even > 4 * odd ? "utf-16be" : undefined;
+/** For text that is not UTF-16. The last character may be cut off. */
+export function findLogEncoding(bytes: Uint8Array): string {
+  return isUtf8(bytes, { stream: true }) ? "utf-8" : guessEncoding(bytes, logEncodings);
 }
 
-export function detectChineseEncoding(bytes: Uint8Array): "gb18030" | "big5" | undefined {
-  let pairs = 0;
-  let gbk = 0;
-  let big5 = 0;
-  for (let at = 0; at + 1 < bytes.length && pairs < headLength; at++) {
-    const lead = bytes[at] ?? 0;
-    const trail = bytes[at + 1] ?? 0;
-    if (lead < 0x81) continue;
-    at++;
-    pairs++;
-    // Count the characters that are common in each encoding. In GBK, 0xa1 to 0xa3 begin punctuation.
-    if (trail >= 0xa1 && ((lead >= 0xb0 && lead <= 0xd7) || (lead >= 0xa1 && lead <= 0xa3))) gbk++;
-    if ((trail >= 0xa1 || (trail >= 0x40 && trail < 0x7f)) && lead >= 0xa1 && lead <= 0xc6) big5++;
+/** Decodes the file names of an archive. One guess for all names is more reliable than one for each. */
+export function decodeNames(names: readonly Uint8Array[]): string[] {
+  const others = names.filter((name) => !isUtf8(name));
+  const encoding = others.length === 0 ? "utf-8" : guessEncoding(Buffer.concat(others), fileEncodings);
+  return names.map((name) => new TextDecoder(isUtf8(name) ? "utf-8" : encoding).decode(name));
+}
+
+/** Returns the byte order, if the text is UTF-16. Only such text has zeros. */
+export function findUtf16(head: Uint8Array): string | undefined {
+  if (head[0] === 0xff && head[1] === 0xfe) return "utf-16le";
+  if (head[0] === 0xfe && head[1] === 0xff) return "utf-16be";
+  const sample = head.subarray(0, sampleLength);
+  if (!sample.includes(0)) return undefined;
+  const encoding = detect(sample, ["utf-16le", "utf-16be", "utf-8"]);
+  return encoding === "utf-8" ? undefined : encoding;
+}
+
+function isUtf8(bytes: Uint8Array, options?: { stream: boolean }): boolean {
+  try {
+    new TextDecoder("utf-8", { fatal: true }).decode(bytes, options);
+    return true;
+  } catch {
+    return false;
   }
-  if (Math.max(gbk, big5) * 3 < pairs * 2 || pairs === 0) return undefined;
-  return gbk >= big5 ? "gb18030" : "big5";
+}
+
+/** ASCII is the same in all candidates, so the sample begins at the first line with another character. */
+function guessEncoding(bytes: Uint8Array, candidates: readonly string[]): string {
+  const firstOther = bytes.findIndex((byte) => byte >= 0x80);
+  const lineStart = bytes.lastIndexOf(newline, firstOther) + 1;
+  return detect(bytes.subarray(lineStart, firstOther + sampleLength), candidates);
+}
+
+/** Returns the last candidate if none fits, and "utf-8" for binary data. Invalid bytes then become U+FFFD. */
+function detect(sample: Uint8Array, candidates: readonly string[]): string {
+  const options = { includeEncodings: candidates, noMatchEncoding: candidates.at(-1) ?? "utf-8" };
+  const name = jschardet.chardet.detect(sample, options).encoding ?? "utf-8";
+  // The library's "utf-16-le" is "utf-16le" for TextDecoder.
+  return name.toLowerCase().replace("16-", "16");
 }
 
 /** Returns where a cut-off UTF-8 character at the end of `bytes` starts, or `bytes.length` if there is none. */

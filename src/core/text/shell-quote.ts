@@ -50,3 +50,8 @@ export function toInputArgument(name: string | undefined): string[] {
   if (name === undefined) return [];
   return [name.startsWith("-") ? `./${name}` : name];
 }
+
+/** Returns whether an input can be read only once: standard input, or a shell's `<(…)`. */
+export function isPipe(name: string): boolean {
+  return name === "-" || /^\/(dev|proc)\//.test(name);
+}

@@ -2,6 +2,7 @@ import type { SiblingFileReader } from "../../core/formats/containers/compose-fi
 import { maxLength } from "../../core/scenario/model/limits.ts";
 import { looksLikeText } from "../../core/text/byte-chunks.ts";
 import { decodeStream } from "../../core/text/decode.ts";
+import { isPipe } from "../../core/text/shell-quote.ts";
 import type { ByteSource } from "../archives/byte-stream.ts";
 import { rejectUnreadableFormats } from "../archives/detect-binary-format.ts";
 import { fileError } from "./file-errors.ts";
@@ -11,9 +12,9 @@ export interface FileSystem {
   /** True for a pipe or a file, and false for a terminal or /dev/null. */
   readonly stdinIsPiped: boolean;
   readonly isWindows?: boolean;
-  stdin(): AsyncIterable<string>;
-  /** Throws node:fs errors. */
-  read(file: string): AsyncIterable<string>;
+  /** By file name. `readInputChunks` fills it, so that an error can name a wrong guess as its possible cause. */
+  readonly guessedEncodings: Map<string, string>;
+  stdin(onGuess?: (encoding: string) => void): AsyncIterable<string>;
   /** Decompresses gzip. An empty chunk means that the input has paused. */
   stdinBytes(): AsyncIterable<Uint8Array>;
   /**
@@ -66,8 +67,10 @@ export async function joinChunks(chunks: AsyncIterable<string>): Promise<string>
 }
 
 export async function* readInputChunks(name: string, io: FileSystem): AsyncGenerator<string> {
+  const onGuess = (encoding: string) => io.guessedEncodings.set(name, encoding);
   try {
-    yield* name === "-" ? io.stdin() : decodeStream(rejectUnreadableFormats(name, io.readBytes(name)));
+    if (name === "-") yield* io.stdin(onGuess);
+    else yield* decodeStream(rejectUnreadableFormats(name, io.readBytes(name)), onGuess);
   } catch (error) {
     throw fileError(name, error);
   }
@@ -79,11 +82,6 @@ export function existsAs(kind: "file" | "directory", path: string, io: FileSyste
   } catch {
     return false;
   }
-}
-
-/** Returns whether an input can be read only once: standard input, or a shell's `<(…)`. */
-export function isPipe(name: string): boolean {
-  return name === "-" || /^\/(dev|proc)\//.test(name);
 }
 
 /** A pipe or a device, such as /dev/zero, delivers a lot of data but no text. */

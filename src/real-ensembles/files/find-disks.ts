@@ -1,4 +1,5 @@
 import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
+import { isPipe } from "../../core/text/shell-quote.ts";
 import type { Disk } from "../data-directories/disk.ts";
 import {
   addEmptyLogFolder,
@@ -18,7 +19,7 @@ import { sidFromName } from "../logs/sid-from-name.ts";
 import { isRealConfigName } from "../recognize-files.ts";
 import { createFileAccess, findLinkedData } from "./disk-access.ts";
 import { fileError } from "./file-errors.ts";
-import { existsAs, type FileSystem, isPipe, readInputText } from "./file-system.ts";
+import { existsAs, type FileSystem, readInputText } from "./file-system.ts";
 import { findFilesRecursively, isLog, toForwardSlashes } from "./find-log-files.ts";
 import { mountArchives } from "./mount-archives.ts";
 

@@ -162,7 +162,6 @@ function createArchiveIo(archives: Archives, io: FileSystem): Partial<FileSystem
     },
     readBytes,
     stdinBytes: () => readBytes("-"),
-    read: (path) => (locateInArchive(path) ? decodeStream(readBytes(path)) : io.read(path)),
   };
 }
 
@@ -237,14 +236,11 @@ async function sniffArchive<Io extends FileSystem>(
   const kind = await archiveKindOf(head);
   if (kind) return { kind, raw: all, io };
   const bytes = () => guardAgainstBinary(gunzipBounded(file, all));
-  const text = () => decodeStream(gunzipBounded(file, dropEmptyChunks(all)));
+  const text: FileSystem["stdin"] = (onGuess) => decodeStream(gunzipBounded(file, dropEmptyChunks(all)), onGuess);
   const replayingReaders =
     file === "-"
       ? { stdinBytes: bytes, stdin: text }
-      : {
-          readBytes: (other: string) => (other === file ? bytes() : io.readBytes(other)),
-          read: (other: string) => (other === file ? text() : io.read(other)),
-        };
+      : { readBytes: (other: string) => (other === file ? bytes() : io.readBytes(other)) };
   return { kind, raw, io: { ...io, ...replayingReaders } };
 }
 

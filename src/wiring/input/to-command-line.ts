@@ -2,8 +2,7 @@ import { builtinScenarios } from "../../core/importers/builtin-scenarios.ts";
 import { applyFlags, type ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
 import { flagsFromCluster, flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
-import { toInputArgument } from "../../core/text/shell-quote.ts";
-import { isPipe } from "../../real-ensembles/files/file-system.ts";
+import { isPipe, toInputArgument } from "../../core/text/shell-quote.ts";
 import { builtin, isSameRun, type ProtocolOptions, toComparableText } from "../protocols/parse-scenario.ts";
 
 /**

@@ -1,6 +1,10 @@
+import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import fc from "fast-check";
-import { describe, expect, test } from "vitest";
-import { decodeStream } from "../../../src/core/text/decode.ts";
+import { describe, expect, onTestFinished, test } from "vitest";
+import { decodeLogText, decodeStream } from "../../../src/core/text/decode.ts";
+import { runIn } from "../../cli/fake-io.ts";
 import { slowTest } from "../../support/tiers.ts";
 
 async function decodeInChunks(bytes: Uint8Array, chunkSize: number): Promise<string> {
@@ -22,14 +26,47 @@ const encodeUtf16 = (text: string, mark: boolean, big: boolean) => {
   return big ? bytes.swap16() : bytes;
 };
 
-// Chinese texts with their bytes in GBK and Big5, as produced by iconv.
+// Texts with their bytes, as produced by iconv.
 const legacyEncodings: [name: string, text: string, hex: string][] = [
   ["GBK", "title: 领导者失败，5 台\n", "7469746c653a20c1ecb5bcd5dfcaa7b0dca3ac3520cca80a"],
+  ["Windows-1252", "title: Größe – l’été\n", "7469746c653a204772f6df652096206c92e974e90a"],
   ["Big5", "title: 領導者失敗，5 台\n", "7469746c653a20bbe2bec9aacca5a2b1d1a1413520a5780a"],
 ];
 
 test.each(legacyEncodings)("%s is decoded if the first chunk shows the encoding", async (_, expected, hex) => {
   expect(await decodeInChunks(Buffer.from(hex, "hex"), 1 << 16)).toBe(expected);
+});
+
+test("Chinese words are found after many lines of ASCII", () => {
+  const ascii = "2026-11-22 16:55:42,001 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n".repeat(800);
+  const log = Buffer.concat([Buffer.from(ascii), Buffer.from("bedcbef8c1acbdd30a", "hex")]);
+  expect(decodeLogText(log)).toBe(`${ascii}拒绝连接\n`);
+});
+
+test("UTF-8 that is cut inside its last character stays UTF-8", () => {
+  expect(decodeLogText(Buffer.from("拒绝连接。").subarray(0, -1))).toBe("拒绝连接\ufffd");
+});
+
+describe("an error in a file", () => {
+  const errorOf = async (bytes: Uint8Array) => {
+    const folder = mkdtempSync(join(tmpdir(), "zk-elect-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    writeFileSync(join(folder, "servers.csv"), bytes);
+    return (await runIn(folder, ["simulate", "servers.csv"])).err;
+  };
+  const table = "sid,zxid,state\n1,9,up\n2,8,arrêté\n";
+
+  test("says to save the file as UTF-8 if its encoding was guessed", async () => {
+    expect(await errorOf(Buffer.from(table, "latin1"))).toContain(
+      "servers.csv: this input is not UTF-8, and was read as windows-1252, which may be wrong; save the file as UTF-8",
+    );
+  });
+
+  test.each(["utf8", "utf16le"] as const)("does not blame %s with a byte order mark", async (encoding) => {
+    const error = await errorOf(Buffer.from(`\ufeff${table}`, encoding));
+    expect(error).toContain("arrêté");
+    expect(error).not.toContain("UTF-8");
+  });
 });
 
 describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", (piece) => {
@@ -45,7 +82,7 @@ describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", 
   });
 
   test("no text is lost", async () => {
-    expect(await decodeInChunks(Buffer.from("Gr\xf6\xdfe\n", "latin1"), piece)).toMatch(/^Gr\ufffd+e\n$/);
+    expect(await decodeInChunks(Buffer.from("Gr\xf6\xdfe\n", "latin1"), piece)).toMatch(/^Gr[^\0-\x7f]+e\n$/);
     expect(await decodeInChunks(Buffer.from("end \xe4\xbd", "latin1"), piece)).toMatch(/^end \ufffd+$/);
     expect(await decodeInChunks(new Uint8Array(0), piece)).toBe("");
   });

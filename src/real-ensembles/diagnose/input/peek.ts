@@ -1,4 +1,4 @@
-import { detectUtf16 } from "../../../core/text/decode.ts";
+import { findUtf16 } from "../../../core/text/decode.ts";
 import { shortenLongRuns } from "../../logs/long-words.ts";
 
 export interface FileHead {
@@ -61,7 +61,7 @@ export const maxConfigLength = 1 << 20;
 
 /** A byte order mark stays in the text, so that the diagnosis sees the file as ZooKeeper does. */
 function decoderOf(head: Uint8Array) {
-  return new TextDecoder(detectUtf16(head) ?? "utf-8", { ignoreBOM: true });
+  return new TextDecoder(findUtf16(head) ?? "utf-8", { ignoreBOM: true });
 }
 
 /** @param onCut called with the lines that were read, if the rest of the file is left out */

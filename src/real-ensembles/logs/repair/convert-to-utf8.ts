@@ -1,5 +1,5 @@
 import { withMinFirstChunk } from "../../../core/text/byte-chunks.ts";
-import { detectUtf16 } from "../../../core/text/decode.ts";
+import { findUtf16 } from "../../../core/text/decode.ts";
 
 /** Matches the UTF-8 bytes of Unicode spaces from web pages, word processors and Chinese input methods. */
 const unicodeSpaceBytes = /\xc2\xa0|\xe2\x80[\x80-\x8a\xaf]|\xe3\x80\x80/g;
@@ -16,7 +16,7 @@ export async function* toSearchableUtf8(chunks: AsyncIterable<Uint8Array>): Asyn
   let incompleteSpace = "";
   const encoder = new TextEncoder();
   for await (const bytes of withMinFirstChunk(splitLarge(chunks), 2)) {
-    const utf16Encoding = isFirst ? detectUtf16(bytes) : undefined;
+    const utf16Encoding = isFirst ? findUtf16(bytes) : undefined;
     if (utf16Encoding) decoder = new TextDecoder(utf16Encoding);
     isFirst = false;
     const utf8Bytes = decoder ? encoder.encode(decoder.decode(bytes, { stream: true })) : bytes;

@@ -1,4 +1,3 @@
-import { detectChineseEncoding } from "../../../core/text/decode.ts";
 import { mapLines, stripCarriageReturn } from "./chunks.ts";
 
 const minSplitEntries = 3;
@@ -81,10 +80,7 @@ function joinedLine(first: string, second: string): string | undefined {
 /** Translates a level such as 警告, given as raw bytes in a Latin-1 string. */
 function levelOf(rawLevel: string): string {
   const bytes = Buffer.from(rawLevel, "latin1");
-  const name = new TextDecoder(detectLevelEncoding(bytes)).decode(bytes);
-  return levels.find(([, names]) => names.test(name))?.[0] ?? rawLevel;
-}
-
-function detectLevelEncoding(bytes: Uint8Array): string {
-  return Buffer.from(bytes).toString("utf8").includes("\ufffd") ? (detectChineseEncoding(bytes) ?? "utf-8") : "utf-8";
+  // One word is too short for a guess, so it is compared in each encoding.
+  const readings = ["utf-8", "gb18030", "big5"].map((encoding) => new TextDecoder(encoding).decode(bytes));
+  return levels.find(([, names]) => readings.some((name) => names.test(name)))?.[0] ?? rawLevel;
 }
