@@ -20,7 +20,7 @@ const timeout = 300_000;
 
 function run(command, args, options) {
   const { error, status, stdout, stderr } = spawnSync(command, args, { env, encoding: "utf8", timeout, ...options });
-  assert.notEqual(error?.code, "ENOENT", `${command} was not found; CONTRIBUTING.md lists what test:windows needs`);
+  assert.notEqual(error?.code, "ENOENT", `${command} was not found; test/README.md lists what test:windows needs`);
   assert.equal(status, 0, `${command} ${args.join(" ")}\n${stdout ?? ""}${stderr ?? ""}`);
   return stdout;
 }
