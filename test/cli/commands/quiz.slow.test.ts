@@ -123,7 +123,7 @@ test.each(languages)("a worksheet in %s fits 80 columns and ends with the answer
   }
   const { out } = await run(["quiz", "-f", "markdown", "--lang", lang]);
   const headings = out.split("\n").filter((line) => line.startsWith("### "));
-  expect(headings).toHaveLength(7);
+  expect(headings).toHaveLength(6);
   expect(out.trimEnd().split("\n").at(-1)).toContain("4.zxid=8");
 });
 
@@ -147,5 +147,5 @@ test("a trace gets the same questions as its scenario, and logs get questions to
     questions.map(({ question, answer, events }) => [question, answer, events]);
   expect(asked(JSON.parse(out).questions)).toEqual(asked((await readWorksheet("late-joiner")).questions));
   const logs = await runIn(".", ["quiz", "fixtures/logs/leader-crash"]);
-  expect(logs.out).toMatch(/^Question 1\n.*\n 09:53:45 .*\nAnswers\n/s);
+  expect(logs.out).toMatch(/^Part 1 .*\nQuestion 1\n.*\n 09:53:45 .*\nAnswers\n/s);
 });
