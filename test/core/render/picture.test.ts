@@ -171,3 +171,36 @@ test.each([
   expect(texts).toContain(`S${Math.floor(count / 2) + 1} is elected`);
   expect(texts.some((text) => text.startsWith(`${count}. S${count} starts`))).toBe(true);
 });
+
+describe("the slide of a write that only the old leader has", () => {
+  const steps = [{ write: { n: 1, reach: [] } }, { fail: [3] }, { write: 1 }, { restart: [3] }];
+
+  async function readSlide(story: readonly object[], ...args: string[]): Promise<string> {
+    const files = { "t.json": JSON.stringify({ servers: 3, leader: 3, steps: story }) };
+    const texts = (await renderSlide(["t.json", ...args], files)).filter(({ name }) => name === "text");
+    return texts.map(({ text }) => text).join(" ");
+  }
+
+  test.each([
+    ["en", "S3 deletes the uncommitted write with zxid 1."],
+    ["zh-CN", "S3 删除未提交的写入（zxid 1）。"],
+  ])("says in %s that the old leader deletes it", async (language, sentence) => {
+    expect(await readSlide(steps, "--lang", language)).toContain(sentence);
+  });
+
+  test("names the step of an earlier deletion, which the slides of other steps leave out", async () => {
+    const longer = [...steps, { write: 1 }];
+    expect(await readSlide(longer)).toContain("Step 4: S3 deleted the uncommitted write with zxid 1.");
+    expect(await readSlide(longer, "--step", "4")).toContain("S3 deletes");
+    for (const step of ["3", "5"]) expect(await readSlide(longer, "--step", step)).not.toContain("delete");
+  });
+
+  test("names no deletion if a follower got the write too", async () => {
+    expect(await readSlide([{ write: { n: 1, reach: [1] } }, ...steps.slice(1)])).not.toContain("delete");
+  });
+
+  test("does not call a confirmed write uncommitted", async () => {
+    const wiped = [{ write: 1 }, { fail: [1, 2, 3] }, { wipe: [1, 2] }, { restart: [1, 2] }, { restart: [3] }];
+    expect(await readSlide(wiped)).toContain("S3 deletes the write with zxid 1.");
+  });
+});

@@ -88,7 +88,8 @@ const smallFontSize = 15;
 /** Text is never cut off. If it needs more than two lines, it gets a smaller font, which leaves the table its room. */
 function wrapParagraph(text: string, fullSize: number, isBold: boolean) {
   const wrap = (size: number) => wrapToEmWidth(text, (width - 2 * margin) / size, Number.POSITIVE_INFINITY, isBold);
-  const size = wrap(fullSize).length <= 2 ? fullSize : smallFontSize;
+  let size = fullSize;
+  while (size > smallFontSize && wrap(size).length > 2) size--;
   return { lines: wrap(size), size, lineHeight: Math.round(size * (isBold ? 1.3 : 1.22)) };
 }
 

@@ -6,7 +6,7 @@ import { findWipedWinner } from "../../../explain/wiped-winner.ts";
 import type { DecidingValue, ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { timelineOf } from "../../../timeline/timeline.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
-import type { Wording } from "../../notation.ts";
+import { formatElectionTableZxid, type Wording } from "../../notation.ts";
 import { findPassedOverServer, type PassedOver } from "../rows/passed-over.ts";
 import { isHiddenStep, type Row, type StepRows } from "../rows/row.ts";
 import { describeRule } from "./header.ts";
@@ -18,7 +18,7 @@ import {
   findOverlaps,
   findServiceStatements,
 } from "./summary.ts";
-import { describeWrite, selectWriteNotes } from "./writes.ts";
+import { describeWrite, listWrites, selectWriteNotes } from "./writes.ts";
 
 /** What a student may ask about at the prompt of `--play`. */
 export type NoteTopic =
@@ -214,7 +214,7 @@ export function toWriteNotes(about: WriteStatement, context: NoteContext): Note[
   return texts.map((text) => ({ text, topic, step, about, needsRows: detailKinds.has(kind) }));
 }
 
-/** For a slide: how votes are compared or why the best vote lost, and who is left without the leader. */
+/** For a slide: who deletes writes, how votes are compared or why the best vote lost, and who is left without the leader. */
 export function describeSlideResult(
   steps: readonly StepRows[],
   shownRows: readonly Row[],
@@ -238,6 +238,7 @@ export function describeSlideResult(
     });
   const overlaps = findOverlaps(timelineOf(view), steps[0]?.segment.from ?? 0);
   return [
+    ...describeLastDeletion(steps, context),
     last ? describeStatement(last, context) : describeRule(view, context),
     ...describeWipedWinner(view, messages).map(({ text }) => text),
     ...overlaps.map((overlap) => describeStatement(overlap, context)),
@@ -246,6 +247,22 @@ export function describeSlideResult(
 }
 
 const maxSlideStuckNotes = 2;
+
+function describeLastDeletion(steps: readonly StepRows[], context: NoteContext): string[] {
+  const { view, messages, notation } = context;
+  const deletions = findWrites(view, steps).flatMap((one) =>
+    one.kind === "deleted" || one.kind === "copy-deleted" ? [one] : [],
+  );
+  const deletion = deletions.findLast(({ step }) => steps.some(({ segment }) => segment.number === step));
+  if (!deletion) return [];
+  const isEarlier = isPast(deletion.step, context);
+  const writes = listWrites(deletion.ranges, messages, (zxid) => formatElectionTableZxid(zxid, notation));
+  const text =
+    deletion.kind === "copy-deleted"
+      ? messages.copyDeleted(writes, deletion.sids, deletion.keptBy, isEarlier)
+      : messages.deletesUncommitted(writes, deletion.sids, isEarlier);
+  return [isEarlier ? messages.inStep(deletion.step, text) : text];
+}
 
 /** Advises a flag, except on a page, which has buttons for the steps. */
 export function describeIdleCluster(
