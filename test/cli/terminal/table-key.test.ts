@@ -10,6 +10,22 @@ const keyOn = (screen = "") => screen.split(heading)[1]?.split("\n\n")[0] ?? "";
 /** The rows of the table, without the column headings. */
 const rowsOn = (screen = "") => /^ +S\d.*\n((?: .*\n)*)/m.exec(screen)?.[1] ?? "";
 
+/** In the votes, and in the rows `zxid` and `zxid now`. */
+function zxidsInRows(screen: string): string[] {
+  const places = rowsOn(screen).match(/(?<=\(\d+, ?)[\d:]+|(?<=^ +(?:当前 )?zxid).*/gm) ?? [];
+  return places.join(" ").match(/[\d:]+/g) ?? [];
+}
+
+/** Only those that label a line, or that such a line lists as alike. */
+function zxidsInKey(screen: string): string[] {
+  const key = keyOn(screen).replace(/\n {3,}/g, " ");
+  const places = key.match(/(?<=^ {2}zxid )[\d:]+|Likewise [^.\n]*|[\d:、 ]+同/gm) ?? [];
+  const zxids = places.join(" ").match(/[\d:]+/g) ?? [];
+  // A narrow table leaves out the epoch, and says so above its rows.
+  const isShortened = /omit their epoch|省略了 epoch/.test(screen);
+  return isShortened ? [...zxids, ...zxids.map((zxid) => zxid.replace(/^1:/, ""))] : zxids;
+}
+
 /** Each kind of symbol: how the table prints it, and how the key lists it. */
 const symbols: readonly (readonly [inTable: RegExp, inKey: RegExp])[] = [
   [/\(\d+, ?[\d:]+\)/, /^ {2}\(\d+, ?[\d:]+\) /m],
@@ -86,6 +102,7 @@ test.each(sample(runs, 4))("in %s, the key has each symbol of each screen, and n
   for (const { screen, withKey } of played) {
     rowsSoFar += rowsOn(screen);
     expectToFit(withKey);
+    expect(zxidsInKey(withKey), `${screen}\n${withKey}`).toEqual(expect.arrayContaining(zxidsInRows(screen)));
     for (const [inTable, inKey] of symbols) {
       if (inTable.test(rowsOn(screen))) expect(keyOn(withKey), `${screen}\n${withKey}`).toMatch(inKey);
       if (!inTable.test(rowsSoFar)) expect(keyOn(withKey), `${screen}\n${withKey}`).not.toMatch(inKey);
@@ -107,6 +124,13 @@ test.each([
   const [, , answered] = await typeLines(coldStart, ["99", line]);
   expect(keyOn(answered)).toContain(text);
   expect(answered).not.toContain("Nothing matches");
+});
+
+test("the key tells the write 1 from the write 1:1, and keeps 1:1 when 2:1 appears", async () => {
+  const story = "simulate --servers 3 --leader 3 --write 1 --fail 3 --write 1 --restart 3 --fail 2 --write 1 --play";
+  const [, , answered] = await typeLines(story, ["99", "what does 1:1 mean?"]);
+  expect(keyOn(answered)).toMatch(/^ {2}zxid 1 +write 1\. A zxid without a colon is from an earlier epoch$/m);
+  expect(keyOn(answered)).toMatch(/^ {2}zxid 2:1 +write 1 of epoch 2\. A zxid is epoch:counter\. Likewise 1:1$/m);
 });
 
 test.each(["各 1 票是什么意思", "宕机是什么意思？", "S3：3"])("%s gets the key at once", async (line) => {
