@@ -176,7 +176,7 @@ async function printReplay(job: PrintJob, { language }: CommandContext): Promise
   const { options, output, notices } = job;
   const tally = await tallySelected(job);
   notices.end();
-  output.write(formatDivergences(tally, language, dataFormat(options)));
+  output.write(formatDivergences(tally, language, dataFormat(options) ? "json" : "text"));
   if (tally.divergences.length > 0) return exitCode.negative;
   return tally.skipped.length > 0 ? exitCode.undecided : exitCode.done;
 }

@@ -273,7 +273,7 @@ describe("filtering an explanation", () => {
     [["--server", "x"], '--server: expected server ids such as 1,4, found "x"'],
     [["--round", "0"], '--round: expected a round number (1 or higher), or a range such as 1-2, found "0"'],
     [["--round", "9"], "--round: no round 9; the last one is 3"],
-    [["--format", "table"], '--format: unknown format "table"; known: text, markdown, json, document, html'],
+    [["--format", "table"], '--format: unknown format "table"; known: text, markdown, json, html, document'],
   ])("rejects %s", async (options, problem) => {
     expect(await runAndGetErrors(["explain", "five-server-restart", ...options])).toEqual([problem]);
   });

@@ -19,7 +19,6 @@ const scenarioNames = oneListScenarios.map(({ name }) => name);
 const zooKeeperScenarioNames = oneListScenarios.flatMap(({ name, protocol }) =>
   protocol === "zookeeper" ? [name] : [],
 );
-const otherScenarioNames = scenarioNames.filter((name) => !zooKeeperScenarioNames.includes(name));
 
 /** For each schema name, the command lines whose output must match that schema. */
 const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>> = {
@@ -30,8 +29,8 @@ const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>>
   explanation: [
     "explain --zxid 8,9,9 --epoch 2,1,1 --json",
     ...scenarioNames.map((name) => `explain ${name} --json`),
-    ...otherScenarioNames.map((name) => `explain ${name} --format document`),
-    ...["json", "document"].map((format) => `explain raft-no-quorum --brief --format ${format}`),
+    "explain grow-badly --json",
+    "explain raft-no-quorum --brief --json",
     ...["deposed-leader", "observer", "no-quorum", "hierarchical-groups"].flatMap((name) => [
       `explain ${name} --json --brief`,
       `explain ${name} --json --source`,
@@ -57,17 +56,14 @@ const commandLinesBySchema: Readonly<Record<keyof Documents, readonly string[]>>
     `trace logs/${name} --list --json`,
     `trace logs/${name} --list --format document`,
   ]),
-  replay: ["json", "document"].map((format) => `trace logs/partition --replay --format ${format}`),
+  replay: ["trace logs/partition --replay --json"],
   quiz: [
     ...zooKeeperScenarioNames.slice(0, 8).map((name) => `quiz ${name} --json`),
     "quiz late-joiner --answers a,b --json",
   ],
   lessons: ["learn --json"],
   lesson: ["learn 1 --json", "learn 4 --json"],
-  rules: ["rules", "rules epoch", "rules quorum", "rules --myths", "rules --source"].flatMap((line) => [
-    `${line} --json`,
-    `${line} --format document`,
-  ]),
+  rules: ["rules", "rules epoch", "rules quorum", "rules --myths", "rules --source"].map((line) => `${line} --json`),
   scenarios: ["scenarios --json", "scenarios --format document", "scenarios raft --format document"],
 };
 

@@ -122,7 +122,7 @@ describe("a scenario of another protocol", () => {
       type: "explanation",
       version: 1,
       protocol: "fakeProtocol",
-      answer: { fact: { kind: "lead", count: 2 }, lines: [8] },
+      answer: { kind: "lead", count: 2, events: [8] },
       today: [{ kind: "past" }],
       result: { leader: 2, highest: "0x7" },
     });

@@ -80,9 +80,8 @@ test("the list and the replay are printed in the wanted format", async () => {
   expect(JSON.parse(formatElections(tally, "en", "document")).elections).toHaveLength(2);
   expect(formatElections(tally, "en", "markdown")).toMatch(/^\| /);
   expect(formatElections(tally, "en", undefined)).toMatch(/# +when/);
-  expect(formatDivergences(tally, "en", undefined)).toMatch(/^The logs /);
-  expect(JSON.parse(formatDivergences(tally, "en", "document"))).toHaveProperty("type");
-  expect(JSON.parse(formatDivergences(tally, "en", "json"))).not.toHaveProperty("type");
+  expect(formatDivergences(tally, "en", "text")).toMatch(/^The logs /);
+  expect(JSON.parse(formatDivergences(tally, "en", "json"))).toHaveProperty("type", "replay");
 });
 
 test.each<[ElectionSelection, string]>([

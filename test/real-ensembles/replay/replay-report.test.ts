@@ -4,7 +4,7 @@ import { formatDivergences } from "../../../src/real-ensembles/replay/elections.
 import { asFollower, check, ofFive, S1, S3, S4, type Script, twinOf, voters } from "./support/script.ts";
 
 const linesOf = (script: Script, known = {}) =>
-  formatDivergences(check(script, known), "en", undefined).trimEnd().split("\n");
+  formatDivergences(check(script, known), "en", "text").trimEnd().split("\n");
 const wrongVote = (server = S1, sid = 1) => [server.votes(), server.hears(sid, 5), server.exits()];
 /** Two votes were a quorum of three servers, but today there are five. */
 const smallQuorum = [S3.winsWith(2), S3.hasQuorum([2, 3])];
@@ -59,7 +59,7 @@ test.each<[boolean, Script]>([
   [true, S1.votes()],
   [false, wrongVote()],
 ])("the JSON says agrees: %s, and has no empty list of skipped elections", (agrees, script) => {
-  const document = JSON.parse(formatDivergences(check(script), "en", "document"));
+  const document = JSON.parse(formatDivergences(check(script), "en", "json"));
   expect([document.type, document.agrees, document.skipped]).toEqual(["replay", agrees, undefined]);
 });
 
