@@ -5,7 +5,7 @@ import type { TraceEvent, TraceLine } from "../core/trace/format/events.ts";
 import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
 import { readScenario } from "../wiring/protocols/parse-scenario.ts";
 import { createMemoryAccess, type Files, isStream, openFile } from "./in-memory-files.ts";
-import { type TextOptions, validateFormat } from "./options.ts";
+import { resolveFormat, type TextOptions } from "./options.ts";
 import type { Run } from "./simulate.ts";
 import { createStyle } from "./style.ts";
 
@@ -52,7 +52,7 @@ export async function traceLogs(files: Files, { all, election, zone = 0 }: Trace
   return { header, events: events as TraceEvent[], result };
 }
 
-const diagnoseFormats = ["text", "markdown", "json", "github"] as const;
+const diagnoseFormats = ["text", "markdown", "json", "document", "github"] as const;
 
 /** The options of `zk-elect diagnose`. */
 export interface DiagnoseOptions extends TextOptions {
@@ -68,7 +68,7 @@ export interface DiagnoseOptions extends TextOptions {
  */
 export async function diagnose(files: Files, options: DiagnoseOptions = {}): Promise<string> {
   const { zone = 0 } = options;
-  const format = validateFormat(options.format ?? "text", diagnoseFormats);
+  const format = resolveFormat(options.format ?? "text", diagnoseFormats);
   const style = createStyle(options);
   checkFiles(files);
   const { diagnose: diagnoseFiles } = await import("../real-ensembles/diagnose/diagnose.ts");

@@ -18,6 +18,12 @@ export function validateFormat<T extends string>(format: T, known: readonly T[])
   throw new InputError([{ path: "format", fault: unknownNameErrorCode("format", String(format), known) }]);
 }
 
+/** Like `validateFormat`, for a command whose "document" is its "json". */
+export function resolveFormat<T extends string>(format: T, known: readonly T[]): Exclude<T, "document"> | "json" {
+  validateFormat(format, known);
+  return format === "document" ? "json" : (format as Exclude<T, "document">);
+}
+
 /**
  * Settings as for `--set`: a `name=value` string, an array of them, or an object such as `{ "raft.preVote": true }` or
  * `{ raft: { preVote: true } }`.

@@ -71,6 +71,14 @@ const { healthy, findings } = JSON.parse(await diagnose(files, { format: "json",
 assert.equal(healthy, false);
 assert.ok(findings.some(({ kind }) => kind === "unresolved"));
 
+for (const [type, text] of [
+  ["explanation", await explain(three, { format: "document" })],
+  ["comparison", await compare(three, { protocols: ["zookeeper"], format: "document" })],
+  ["diagnosis", await diagnose(files, { format: "document" })],
+]) {
+  assert.equal(JSON.parse(text).type, type);
+}
+
 const { complete, violations } = check({ servers: 3 }, { slow: 2, property: ["one-leader"] });
 assert.deepEqual([complete, violations[0].property], [true, "one-leader"]);
 

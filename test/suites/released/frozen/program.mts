@@ -85,6 +85,8 @@ export const texts: string[] = [
   await explain(logged, { ...look, format: "document", server: 1, round: 2, whyNot: 1, whatIf: "1.up" }),
   await compare("late-joiner"),
   await compare(described, { ...look, format: "csv", protocols: ["raft"], runs: 2, set: "a=b" }),
+  await compare(described, { format: "document" }),
+  await diagnose(files, { format: "document" }),
   await diagnose(files),
   await diagnose(files, { ...look, format: "github", zone: 60_000 }),
 ];
