@@ -36,8 +36,8 @@ test("every recipe has a test", () => {
 });
 
 test.each(names)("the recipe finds the winner of %s", async (name) => {
-  const { result, answer } = JSON.parse(await print(["explain", name, "--format", "document"]));
-  expect(await follow(winner, await traceOf(name))).toEqual([String((result ?? answer).leader ?? null)]);
+  const { leader } = JSON.parse(await print(["explain", name, "--json"]));
+  expect(await follow(winner, await traceOf(name))).toEqual([String(leader)]);
 });
 
 test.each(ofOneQuorum)("the recipe has each round that the table prints for a step of %s", async (name) => {

@@ -142,6 +142,13 @@ function unionMemberComment(type) {
   return undefined;
 }
 
+/** A bare array, which some commands print in place of their document, has no version of its own. */
+function versionOf(type, checker) {
+  const forms = type.isUnion() ? type.types : [type];
+  const [field] = forms.flatMap((form) => form.getProperty("version") ?? []);
+  return checker.getTypeOfSymbol(field).value;
+}
+
 /** Returns the schema of each member of the `Documents` type, keyed by name. */
 function generateSchemas(program) {
   const checker = program.getTypeChecker();
@@ -151,11 +158,12 @@ function generateSchemas(program) {
   return Object.fromEntries(
     checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(all)).map((symbol) => {
       const { name } = symbol;
+      const type = checker.getTypeOfSymbol(symbol);
       const schema = {
         $schema: "https://json-schema.org/draft/2020-12/schema",
-        $id: `urn:zk-elect:${name}:1`,
+        $id: `urn:zk-elect:${name}:${versionOf(type, checker)}`,
         title: commentOf(symbol, checker),
-        ...maker.document(checker.getTypeOfSymbol(symbol)),
+        ...maker.document(type),
       };
       return [name, schema];
     }),

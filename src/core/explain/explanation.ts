@@ -307,9 +307,14 @@ export interface Explanation extends Partial<TimeWithoutService> {
   readonly source: "simulation" | "log";
   /** The configured servers, in sid order. */
   readonly servers: readonly TraceServer[];
-  /** The size of a quorum. If 3 of 5 votes are needed, `need` is 3 and `of` is 5. The field `have` is always 0. */
-  readonly quorum: Support;
+  /** The size of a quorum. If 3 of 5 votes are needed, `need` is 3 and `of` is 5. */
+  readonly quorum: Omit<Support, "have">;
   /** The leader at the start of the trace; null if there was none. */
+  readonly initialLeader: number | null;
+  /**
+   * The server that leads with a quorum at the end, as in the last line of the trace. Null if the trace shows none, or is
+   * truncated. Real logs can be incomplete, and `answer` then says what they do show.
+   */
   readonly leader: number | null;
   /**
    * For data directories without steps, this assumes that all servers start together and load their data equally fast.

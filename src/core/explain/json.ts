@@ -10,7 +10,7 @@ interface JsonOptions extends FactFilter {
   readonly source?: boolean | undefined;
 }
 
-interface Brief extends Pick<Explanation, "answer" | "unknown"> {
+interface Brief extends Pick<Explanation, "leader" | "answer" | "unknown"> {
   /**
    * With `--brief`, if a simulation loses writes: how many were `acknowledged` to clients, and how many more were
    * `possibly` acknowledged.
@@ -30,7 +30,7 @@ interface Answered {
 
 interface Envelope {
   readonly type: "explanation";
-  readonly version: 1;
+  readonly version: 2;
   /** The protocol, as named by `--protocol`. */
   readonly protocol: "zookeeper";
 }
@@ -60,7 +60,7 @@ export function renderExplanationJson(
   options: JsonOptions = {},
   answers: Answered = {},
 ): string {
-  const envelope: Envelope = { type: "explanation", version: 1, protocol: "zookeeper" };
+  const envelope: Envelope = { type: "explanation", version: 2, protocol: "zookeeper" };
   const document: ExplanationDocument =
     "parts" in explanation
       ? { ...envelope, ...withSource(filterExplanation(explanation, options), options), ...answers }

@@ -25,7 +25,7 @@ const ownDocuments = ["election-table", "explanation", "comparison", "check", "q
 export function detectOwnDocument(data: unknown): ErrorCode | undefined {
   const { type, version } = fieldsOf(data);
   const known = ownDocuments.find((name) => name === type);
-  return known && version === 1 ? ["documentAsScenario", quote(known)] : undefined;
+  return known && typeof version === "number" ? ["documentAsScenario", quote(known)] : undefined;
 }
 
 /** As a key, as in `servers:` or `servers =`. The same word inside a sentence does not count. */

@@ -40,7 +40,7 @@ slowTest("the suggested command quotes an awkward file name correctly", async ()
 test("JSON includes every number, with zxids as strings", async () => {
   const { code, out } = await run(["explain", "five-server-restart", "--why-not", "4", "--json"]);
   const { type, version, answer, whyNot } = JSON.parse(out);
-  expect([code, type, version, answer.leader]).toEqual([0, "explanation", 1, 2]);
+  expect([code, type, version, answer.leader]).toEqual([0, "explanation", 2, 2]);
   expect(whyNot).toMatchObject({
     sid: 4,
     leads: false,

@@ -120,7 +120,8 @@ describe("a scenario of another protocol", () => {
     const { out } = await run(["explain", "talk.yaml", "--json"], { files });
     expect(JSON.parse(out)).toMatchObject({
       type: "explanation",
-      version: 1,
+      version: 2,
+      leader: 2,
       protocol: "fakeProtocol",
       answer: { kind: "lead", count: 2, events: [8] },
       today: [{ kind: "past" }],

@@ -46,7 +46,11 @@ describe.each(Object.keys(protocols))("a trace of %s that is cut short", (name) 
         expect(text).not.toMatch(/to the end|until the run ends|Why not the others|Why nobody was elected/);
       }
       const { out: json } = await run(["explain", "cut.ndjson", "--json"], { files });
-      expect(JSON.parse(json)).toMatchObject({ answer: { kind: "cut", leading }, unknown: [{ kind: "cut", line: length }] });
+      expect(JSON.parse(json)).toMatchObject({
+        leader: null,
+        answer: { kind: "cut", leading },
+        unknown: [{ kind: "cut", line: length }],
+      });
     }
   });
 });

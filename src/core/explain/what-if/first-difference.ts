@@ -44,10 +44,6 @@ export type FirstDivergence =
    */
   | { readonly kind: "leader"; readonly leaders: readonly [number | null, number | null] };
 
-export function finalLeaderOf({ answer }: Pick<Explanation, "answer">): number | null {
-  return answer.kind === "none" ? null : answer.leader;
-}
-
 /**
  * Finds the first difference between two simulations of an election. Returns null if there is none.
  *
@@ -73,7 +69,7 @@ export function findFirstDivergence(
     const found = divergenceIn(pair, votes) ?? divergenceIn(pair, [decisionsOf, decisionsOf], votes);
     if (found) return found;
   }
-  const leaders = [finalLeaderOf(one), finalLeaderOf(other)] as const;
+  const leaders = [one.leader, other.leader] as const;
   if (leaders[0] !== leaders[1]) return { kind: "leader", leaders };
   for (const aspect of [ruleOf, epochAndZxidOf]) {
     for (const pair of pairs) {
@@ -110,7 +106,7 @@ export function haveSameLeaders(one: Explanation, other: Explanation): boolean {
 /** Ends with null if no server leads at the end. */
 function listLeaders(run: Explanation): (number | null)[] {
   const winners = run.parts.flatMap((part) => winnerOf(part) ?? []);
-  const leaders = [...(run.leader === null ? [] : [run.leader]), ...winners, finalLeaderOf(run)];
+  const leaders = [...(run.initialLeader === null ? [] : [run.initialLeader]), ...winners, run.leader];
   return leaders.filter((sid, at) => sid !== leaders[at - 1]);
 }
 

@@ -1,7 +1,7 @@
 import type { FollowersAhead } from "../../scenario/warnings.ts";
 import type { ResultEvent } from "../../trace/format/events.ts";
 import type { ElectionJoinedFact, Explanation, Loss, VoteChangedFact } from "../explanation.ts";
-import { type FirstDivergence, finalLeaderOf } from "./first-difference.ts";
+import type { FirstDivergence } from "./first-difference.ts";
 import type { RunWrites, WriteLoss } from "./write-losses.ts";
 
 export interface ExplainedRun {
@@ -127,10 +127,8 @@ export interface WhatIf {
 }
 
 interface Outcome
-  extends Pick<Explanation, "answer" | "others">,
-    Pick<ResultEvent, "rounds" | "notifications" | "t" | "servers"> {
-  readonly leader: number | null;
-}
+  extends Pick<Explanation, "leader" | "answer" | "others">,
+    Pick<ResultEvent, "rounds" | "notifications" | "t" | "servers"> {}
 
 type Found = Extract<SmallestChange, { kind: "found" }>;
 
@@ -162,7 +160,7 @@ function smallestData(smallest: SmallestChange): WhyNotData["smallest"] {
 }
 
 function outcomeData({ explanation, result }: ExplainedRun): Outcome {
-  const { answer, others } = explanation;
+  const { leader, answer, others } = explanation;
   const { rounds, notifications, t, servers } = result;
-  return { leader: finalLeaderOf(explanation), answer, others, rounds, notifications, t, servers };
+  return { leader, answer, others, rounds, notifications, t, servers };
 }

@@ -1,6 +1,5 @@
 import type { Explanation } from "../../explain/explanation.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/what-if/first-difference.ts";
-import { finalLeaderOf } from "../../explain/what-if/first-difference.ts";
 import type { ExplainedRun, WhatIf } from "../../explain/what-if/results.ts";
 import { countRefusedWrites } from "../../explain/what-if/write-losses.ts";
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
@@ -35,8 +34,8 @@ export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] 
       kind: "line",
       text: outcome(
         changes.length > maxDescribedChanges ? [] : changes,
-        finalLeaderOf(before.explanation),
-        finalLeaderOf(after.explanation),
+        before.explanation.leader,
+        after.explanation.leader,
       ),
       tone: "strong",
     },
@@ -49,7 +48,7 @@ export function renderWhatIf(whatIf: WhatIf, messages: WhyNotMessages): Block[] 
 }
 
 function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, messages: WhyNotMessages): string[] {
-  if (finalLeaderOf(before.explanation) !== finalLeaderOf(after.explanation)) return [];
+  if (before.explanation.leader !== after.explanation.leader) return [];
   const { differences, rows } = messages.whatIf;
   const originalColumn = columnOf(before, messages);
   const changedColumn = columnOf(after, messages);
@@ -103,8 +102,7 @@ function rowOf(name: string, original: string, changed: string): Cell[] {
 function columnOf(run: ExplainedRun, messages: WhyNotMessages): Map<string, string> {
   const { explanation, result } = run;
   const { rows } = messages.whatIf;
-  const { answer } = explanation;
-  const leader = finalLeaderOf(explanation);
+  const { leader, answer } = explanation;
   return new Map([
     [rows.leader, leader === null ? none : `S${leader}`],
     [rows.by, byText(explanation, messages, messages.tables.rule)],

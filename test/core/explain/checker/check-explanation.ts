@@ -70,7 +70,7 @@ export function findFalseClaims(explanation: Explanation, lines: readonly TraceL
 
 function checkHead(explanation: Explanation, reading: ReferenceModel): void {
   const { header, cluster, result } = reading;
-  const { source, servers, quorum, leader, title, expect } = explanation;
+  const { source, servers, quorum, initialLeader, leader, title, expect } = explanation;
   assertEqual({ source, title }, { source: header.source, title: cluster.title }, "head");
   const expectation = cluster["expect"] as { leader: number | null } | undefined;
   assertEqual(
@@ -79,6 +79,7 @@ function checkHead(explanation: Explanation, reading: ReferenceModel): void {
     "expected leader",
   );
   assertEqual(servers, cluster.servers, "servers");
-  assertEqual(quorum, supportOf(cluster, []), "quorum");
-  assertEqual(leader, cluster.leader ?? null, "initial leader");
+  assertEqual({ have: 0, ...quorum }, supportOf(cluster, []), "quorum");
+  assertEqual(initialLeader, cluster.leader ?? null, "initial leader");
+  assertEqual(leader, result?.leader ?? null, "leader at the end");
 }
