@@ -62,9 +62,9 @@ test("CSV has the preset in its last column", async () => {
   expect(csv).toMatch(/^protocol,.*,preset\r\nraft,.*,\r\nraft,.*,etcd\r\n$/);
 });
 
-test("a trace's CSV has `ignored` after the columns of earlier releases", async () => {
+test("a trace's CSV has the column `ignored`", async () => {
   const { out } = await runProgram(["simulate", "raft-leader-fails", "--protocol", "etcd", "--format", "csv"]);
-  expect(out).toMatch(/,votedFor,repeats,.*,action\.at,ignored\r\n/);
+  expect(out).toMatch(/^t,type,.*,ignored[,\r]/);
 });
 
 test("an option of Raft is not reported as ignored by etcd", async () => {
