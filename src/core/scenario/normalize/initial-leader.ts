@@ -1,6 +1,9 @@
 import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
+import { sidsOf } from "../../lists.ts";
+import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
+import type { WrittenStep } from "../model/written-step.ts";
 import { type Beginning, firstStartSteps, startsImplicitly } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
@@ -34,6 +37,30 @@ export function checkInitialLeader(
   const started = firstStartSteps(steps).get(leader);
   if (started === undefined) return;
   report({ path, fault: ["leaderStarts", leader, describePath(["steps", started])] });
+}
+
+/**
+ * A server is off until its first `--start`, but a leader cannot begin without a quorum.
+ * @param written the same steps, with the flags that they came from
+ */
+export function checkLeaderHasQuorum({ beginning, servers, steps }: Course, written: readonly WrittenStep[], report: Report): void {
+  const leader = servers.find(({ sid }) => sid === beginning.leader);
+  if (!leader) return;
+  const members = servers.filter(({ sid }) => leader.members?.includes(sid) !== false);
+  const hasQuorumWithout = (off: readonly number[]) => {
+    const running = sidsOf(members).filter((sid) => !off.includes(sid));
+    return isQuorum(supportOf({ servers: members }, running));
+  };
+  const starts = [...firstStartSteps(steps)];
+  const typed = starts.filter(([, index]) => written[index]?.flag === "start");
+  const [first] = typed;
+  const off = starts.map(([sid]) => sid);
+  const offByFlags = typed.map(([sid]) => sid);
+  const offAnyway = off.filter((sid) => !offByFlags.includes(sid));
+  // `checkInitialLeader` reports a leader that is started.
+  if (!first || off.includes(leader.sid)) return;
+  if (hasQuorumWithout(off) || !hasQuorumWithout(offAnyway)) return;
+  report({ path: ["steps", first[1]], fault: ["leaderLacksQuorum", leader.sid, offByFlags] });
 }
 
 export function checkExpectedLeader(
