@@ -109,6 +109,8 @@ export interface Field {
    */
   readonly highestEpoch: readonly number[];
   readonly highestZxid: readonly number[];
+  /** The servers in `highestEpoch` whose zxid is assumed, because the scenario does not give it. Absent if there are none. */
+  readonly assumed?: readonly number[];
   /** True if all running servers that were eligible to lead ended up voting for the winner. */
   readonly everybody: boolean;
   /** The running servers that cannot be elected: observers, and servers with weight 0. */

@@ -3,6 +3,7 @@ import type { ElectionTracker, WonElection } from "../timeline/election-tracker.
 import { votersOf } from "../timeline/history.ts";
 import { findFinalLeader, isFollowedByQuorum } from "../timeline/outcome.ts";
 import { ownVote, type ServerStanding } from "../timeline/standing.ts";
+import { findAssumed } from "../trace/cluster/assumed-zxids.ts";
 import { sameVote } from "../trace/cluster/compare-votes.ts";
 import { isQuorum, supportOf } from "../trace/cluster/quorum.ts";
 import type { TraceServer, Vote } from "../trace/format/events.ts";
@@ -147,6 +148,10 @@ function compareInitialVotes(won: WonElection, elections: ElectionTracker): Fiel
   const highestEpoch = highest(contenders, ({ vote }) => BigInt(vote.peerEpoch));
   const highestZxid = highest(highestEpoch, ({ vote }) => vote.zxid);
   const sids = sidsOf(contenders);
+  const assumed = findAssumed(
+    servers,
+    highestEpoch.map(({ vote }) => vote),
+  );
   const isUnknown = (sid: number) => elections.isUnknownAt(sid, won.decide.line);
   const down = sids.filter((sid) => standings.get(sid)?.state === "DOWN" && !isUnknown(sid));
   const mayBeUp = sidsOf(electable).filter((sid) => !sids.includes(sid) && isUnknown(sid));
@@ -154,6 +159,7 @@ function compareInitialVotes(won: WonElection, elections: ElectionTracker): Fiel
     sids,
     highestEpoch: sidsOf(highestEpoch),
     highestZxid: sidsOf(highestZxid),
+    ...(assumed.length > 0 && { assumed }),
     unable: sidsOf(servers.filter((server) => !canWin(server) && standings.get(server.sid)?.state !== "DOWN")),
     everybody: electable.every(({ sid, state }) => state === "DOWN" || sids.includes(sid)),
     ...(down.length > 0 && { down }),

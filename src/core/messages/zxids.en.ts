@@ -1,3 +1,5 @@
+import { servers } from "../text/words.en.ts";
+
 /** Compares a zxid that has a colon with one that has none, because "1:0 > 3" looks false. */
 export const messages = {
   inSentence: (left: string, right: string, isHigher: boolean) =>
@@ -9,3 +11,10 @@ export const messages = {
 };
 
 export type MixedZxidMessages = typeof messages;
+
+/** Adds to `numbers`, such as "7 < 8", that the zxids of `sids` are not known. */
+export function markAssumed(numbers: string | undefined, sids: readonly number[]): string | undefined {
+  if (sids.length === 0) return numbers;
+  const assumed = `with an assumed zxid for ${servers(sids)}`;
+  return numbers === undefined ? assumed : `${numbers}, ${assumed}`;
+}

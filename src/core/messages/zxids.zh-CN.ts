@@ -1,3 +1,4 @@
+import { servers } from "../text/words.zh-CN.ts";
 import type { MixedZxidMessages } from "./zxids.en.ts";
 
 export const messages: MixedZxidMessages = {
@@ -5,3 +6,9 @@ export const messages: MixedZxidMessages = {
   inCell: (left, right, isHigher) => `${left} ${isHigher ? "新于" : "旧于"} ${right}`,
   onArrow: "zxid 较新",
 };
+
+export function markAssumed(numbers: string | undefined, sids: readonly number[]): string | undefined {
+  if (sids.length === 0) return numbers;
+  const assumed = `其中 ${servers(sids)} 的 zxid 是假定的`;
+  return numbers === undefined ? assumed : `${numbers}，${assumed}`;
+}

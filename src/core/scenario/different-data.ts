@@ -1,5 +1,6 @@
 /** An election makes the servers' data equal. So if the user gives them different data, no implied election may come first. */
 
+import { hasAssumedZxid } from "../trace/cluster/assumed-zxids.ts";
 import { type Beginning, startsImplicitly } from "./beginning.ts";
 import type { Server, Step } from "./model/cluster.ts";
 
@@ -20,7 +21,9 @@ export function beginAfterFailure(
   steps: readonly Step[],
 ): Step[] | undefined {
   const failure = steps[0]?.action;
-  if (failure?.kind !== "fail" || !hasDifferentData(servers)) return undefined;
+  // An unknown zxid may differ from the others.
+  const mayDiffer = hasDifferentData(servers) || servers.some(hasAssumedZxid);
+  if (failure?.kind !== "fail" || !mayDiffer) return undefined;
   if (!startsImplicitly(beginning) || beginning.listedDown.length > 0) return undefined;
   const sids = beginning.sids.filter((sid) => !failure.sids.includes(sid));
   if (sids.length === 0) return undefined;

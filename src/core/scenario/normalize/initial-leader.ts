@@ -3,10 +3,10 @@ import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
 import { sidsOf } from "../../lists.ts";
 import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
-import type { WrittenStep } from "../model/written-step.ts";
 import { type Beginning, firstStartSteps, startsImplicitly } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
 import type { Report } from "../model/description.ts";
+import type { WrittenStep } from "../model/written-step.ts";
 import { checkSidList, type ServerCondition } from "./steps.ts";
 
 /** How a scenario begins, and its steps from there. */
@@ -43,7 +43,11 @@ export function checkInitialLeader(
  * A server is off until its first `--start`, but a leader cannot begin without a quorum.
  * @param written the same steps, with the flags that they came from
  */
-export function checkLeaderHasQuorum({ beginning, servers, steps }: Course, written: readonly WrittenStep[], report: Report): void {
+export function checkLeaderHasQuorum(
+  { beginning, servers, steps }: Course,
+  written: readonly WrittenStep[],
+  report: Report,
+): void {
   const leader = servers.find(({ sid }) => sid === beginning.leader);
   if (!leader) return;
   const members = servers.filter(({ sid }) => leader.members?.includes(sid) !== false);

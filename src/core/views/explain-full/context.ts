@@ -2,7 +2,8 @@ import type { Comparison, Explanation, Fact } from "../../explain/explanation.ts
 import type { FactFilter } from "../../explain/filter.ts";
 import type { TableMessages } from "../../messages/translations.ts";
 import type { Symbols } from "../../render/style.ts";
-import type { TraceCluster, Vote, ZxidRange } from "../../trace/format/events.ts";
+import { findAssumed } from "../../trace/cluster/assumed-zxids.ts";
+import type { TraceCluster, TraceServer, Vote, ZxidRange } from "../../trace/format/events.ts";
 import { shortZxid } from "../../zxid.ts";
 import { formatRoundVote, formatZxidComparison, type RoundNotation, toRoundVoteText } from "../notation.ts";
 import type { VoteText } from "../votes.en.ts";
@@ -33,26 +34,37 @@ export function voteKeyOf(vote: Vote, { notation, messages }: Pick<ExplainContex
 }
 
 /** Such as "zxid 8 > 7". */
-export function formatComparison(comparison: Comparison | undefined, messages: TableMessages): string | undefined {
+export function formatComparison(
+  comparison: Comparison | undefined,
+  messages: TableMessages,
+  servers: readonly TraceServer[] = [],
+): string | undefined {
   if (!comparison) return undefined;
   const { rule } = comparison;
   if (rule !== "peerEpoch" && rule !== "zxid" && rule !== "sid") return undefined;
-  return `${messages.rule[rule]} ${formatComparedNumbers(comparison, messages)}`;
+  return `${messages.rule[rule]} ${formatComparedNumbers(comparison, messages, servers)}`;
 }
 
-export function formatComparedNumbers(comparison: Comparison, messages: TableMessages): string | undefined {
-  const { rule } = comparison;
-  if (rule === "zxid") return formatZxidComparison(comparison.zxid, messages.mixedZxids.inSentence);
-  if (rule !== "peerEpoch" && rule !== "sid") return undefined;
-  const [a, b] = comparison[rule];
-  return `${a} ${a > b ? ">" : "<"} ${b}`;
+/** @param servers tell whose zxid is assumed */
+export function formatComparedNumbers(
+  comparison: Comparison,
+  messages: TableMessages,
+  servers: readonly TraceServer[],
+): string | undefined {
+  const { rule, sid, zxid, peerEpoch } = comparison;
+  const formatPair = ([a, b]: readonly [number, number]) => `${a} ${a > b ? ">" : "<"} ${b}`;
+  if (rule === "peerEpoch") return formatPair(peerEpoch);
+  if (rule !== "zxid" && rule !== "sid") return undefined;
+  const numbers = rule === "sid" ? formatPair(sid) : formatZxidComparison(zxid, messages.mixedZxids.inSentence);
+  const votes = ([0, 1] as const).map((at) => ({ leader: sid[at], zxid: zxid[at], peerEpoch: peerEpoch[at] }));
+  return messages.markAssumed(numbers, findAssumed(servers, votes));
 }
 
 export function toComparedVote(vote: Vote, comparison: Comparison | undefined, context: ExplainContext): ComparedVote {
   return {
     vote: formatVote(vote, context),
     by: comparison?.rule,
-    sign: formatComparison(comparison, context.messages),
+    sign: formatComparison(comparison, context.messages, context.cluster.servers),
   };
 }
 

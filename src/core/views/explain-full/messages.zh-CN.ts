@@ -3,6 +3,7 @@ import { formatSpan } from "../../messages/format-numbers.ts";
 import { explainUnknownQuorum, formatShare, formatSupport, list, servers } from "../../messages/grammar.zh-CN.ts";
 import { messages as frame } from "../../messages/headings.zh-CN.ts";
 import { describeGroups } from "../../messages/quorum.zh-CN.ts";
+import { markAssumed } from "../../messages/zxids.zh-CN.ts";
 import { isQuorum, type Support } from "../../trace/cluster/quorum.ts";
 import type { ServerState, StateReason } from "../../trace/format/events.ts";
 import { describeLoss } from "../losses.zh-CN.ts";
@@ -29,8 +30,9 @@ function judged({ vote, by, sign, to }: ComparedVote): string {
 
 function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): string {
   const { leader, field, epoch } = winner;
-  const zxid = winner.isSplit ? `${winner.zxid}，冒号前是 epoch` : winner.zxid;
-  const { sids, highestEpoch, highestZxid } = field;
+  const { sids, highestEpoch, highestZxid, assumed = [] } = field;
+  const zxid = markAssumed(winner.isSplit ? `${winner.zxid}，冒号前是 epoch` : winner.zxid, assumed);
+  const equal = assumed.length > 0 ? `相同（${markAssumed(undefined, assumed)}）` : "相同";
   const up = field.unable.length === 0 ? "当时在线的服务器中" : "当时在线、可以当选的服务器中";
   const scope = winner.comparesAllUp ? up : "投它的服务器中";
   const epochs = highestEpoch.length < sids.length ? `${servers(highestEpoch)} 的 epoch 最大（${epoch}）` : "";
@@ -41,9 +43,9 @@ function whyBest(winner: WinnerNumbers, by: "peerEpoch" | "zxid" | "sid"): strin
     case "zxid":
       return `${scope}，${epochs ? `${epochs}，其中 S${leader} ` : "它"}的 zxid 最大（${zxid}）`;
     case "sid":
-      if (highestZxid.length === sids.length) return `${scope}，epoch、zxid 都相同，它的 sid ${largest}`;
+      if (highestZxid.length === sids.length) return `${scope}，epoch、zxid 都${equal}，它的 sid ${largest}`;
       if (highestZxid.length === highestEpoch.length)
-        return `${scope}，${epochs}，zxid 也相同，其中 S${leader} 的 sid ${largest}`;
+        return `${scope}，${epochs}，zxid 也${equal}，其中 S${leader} 的 sid ${largest}`;
       return `${scope}，${epochs ? `${epochs}，其中 ` : ""}${servers(highestZxid)} 的 zxid 最大（${zxid}），而 S${leader} 的 sid ${largest}`;
   }
 }

@@ -76,10 +76,10 @@ export function describeLoss(
   const statement = toLossStatement(loss);
   // In a large ensemble, all servers that lost by sid share one line.
   const sharesLine = servers.length > condenseThreshold && criterion === "sid";
-  const numbers = comparison && !sharesLine ? formatComparedNumbers(comparison, messages) : undefined;
+  const numbers = comparison && !sharesLine ? formatComparedNumbers(comparison, messages, servers) : undefined;
   const text = explainMessages.loss(statement, numbers, answer.kind !== "none");
   if (statement.better && criterion === "late") return explainMessages.lossTimes(text, loss);
-  const sign = formatComparison(comparison, messages);
+  const sign = formatComparison(comparison, messages, servers);
   const isUnheard = criterion === "cut-off" && own && winner && sign !== undefined;
   return isUnheard ? explainMessages.lossAnyway(text, isBetterVote(own, winner), sign) : text;
 }
