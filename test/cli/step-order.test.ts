@@ -76,27 +76,88 @@ test.each([
   ["--servers 3 --protocol curator --fail leader --start 1", "start 1,2,3; fail 1; restart 1"],
   ["--servers 5 --leader 5 --fail leader --fail leader --start 4", "fail 5; fail 4; restart 4"],
   ["five-server-restart --fail leader --fail leader --start 2", "fail 3; fail 2; restart 2"],
+  ["--servers 3 --fail 1,2,3 --start 1,2,3", "start 1,2,3; fail 1,2,3; restart 1; restart 2; restart 3"],
+  ["--servers 3 --leader 1 --down 3 --fail 2 --start 3", "fail 3; fail 2; restart 3"],
+  ["--servers 5 --leader 3 --partition 3 --fail leader --start 5", "partition 3,1,2,4,5; fail 5; restart 5"],
   ["--start 1+2+3 --fail 3 --start 3", "start 1,2,3; fail 3; restart 3"],
 ])("%s brings crashed servers back where it is typed", async (flags, steps) => {
-  const result = await simulate(flags);
-  expect(result.steps).toBe(steps);
-  expect(result.err).not.toContain("runs before the first --fail");
+  expect((await simulate(flags)).steps).toBe(steps);
+});
+
+const stepFlags = fc.array(
+  fc.oneof(
+    {
+      weight: 4,
+      arbitrary: fc.tuple(fc.constantFrom("fail", "start"), fc.constantFrom("1", "2", "3", "1,2", "leader")),
+    },
+    fc.tuple(fc.constantFrom("restart", "pause", "partition"), fc.constantFrom("1", "3")),
+    fc.constant(["write", "1"] as const),
+  ),
+  { minLength: 2, maxLength: 4 },
+);
+
+const beginnings = fc.constantFrom(
+  "--servers 5 --leader 3",
+  "--zxid 5,5,4 --leader 2",
+  "--servers 3",
+  "--zxid 9,8,7 --down 3",
+);
+
+test("random steps give the same trace with --fail and with --stop, in the order typed", property, async () => {
+  const law = fc.asyncProperty(beginnings, stepFlags, async (beginning, steps) => {
+    const flags = `${beginning} ${steps.map(([flag, text]) => `--${flag} ${text}`).join(" ")}`;
+    const withFail = await run(`simulate ${flags} --json`.split(" "));
+    const withStop = await run(`simulate ${flags.replaceAll("--fail", "--stop")} --json`.split(" "));
+    expect([withStop.code, withStop.out]).toEqual([withFail.code, withFail.out]);
+    fc.pre(withFail.code === 0);
+
+    // Each typed step must be found after the one before it. A first crash may be the field `failed` of the first start.
+    const actions = (await simulate(flags)).steps.replaceAll("restart", "start").replace("failed", "fail");
+    const patterns = steps.flatMap(([flag, text]) => {
+      const targets = flag === "start" ? text.split(",") : [text];
+      return targets.map((target) => `${flag.replace("restart", "start")} ${target.replace("leader", "\\d")}`);
+    });
+    expect(actions).toMatch(new RegExp(patterns.join(".*")));
+  });
+  await fc.assert(law, sampleRuns(150));
+});
+
+test("a server that starts after the leader has failed cannot win that election", async () => {
+  const { events, steps } = await simulate("--zxid 5,5,4 --leader 2 --fail 2 --start 3");
+  expect([steps, events.at(-1).leader]).toEqual(["fail 2; start 3", 1]);
 });
 
 test.each([
-  ["--servers 3 --fail 3 --start 1,2,3", "start 1; start 2; start 3; fail 3"],
-  ["--servers 3 --fail 3 --start 2,3", "start 2; start 3; fail 3"],
-  ["--servers 3 --fail 1,2,3 --start 1,2,3", "start 1; start 2; start 3; fail 1,2,3"],
-  ["--servers 3 --leader 1 --down 3 --fail 2 --start 3", "fail 3; restart 3; fail 2"],
-  ["--servers 3 --leader 1 --down 3 --fail 3 --start 3", "fail 3; restart 3; fail 3"],
-  ["--servers 3 --leader 1 --fail 2 --restart 2 --start 2", "start 2; fail 2; restart 2"],
-  ["--servers 5 --leader 5 --fail leader --fail leader --start 1", "start 1; fail 5; fail 4"],
-  ["--servers 3 --protocol curator --fail leader --start 2", "start 2; fail 2"],
-  ["--servers 3 --leader 1 --fail 2 --start 3 --fail 3", "start 3; fail 2; fail 3"],
-])("%s says which servers run, so its --start comes first, with a note", async (flags, steps) => {
-  const result = await simulate(flags);
-  expect(result.steps).toBe(steps);
-  expect(result.err).toContain("runs before the first --fail");
+  ["--servers 3", "--fail 2 --start 1,2,3", "--start 1,2,3 --fail 2"],
+  ["--servers 3", "--stop 3 --start 2,3 --write 1", "--start 2,3 --stop 3 --write 1"],
+  [
+    "--servers 3",
+    "--fail leader --start 1,2,3 --then --start leader",
+    "--start 1,2,3 --fail leader --then --start leader",
+  ],
+  ["--servers 3 --protocol curator", "--fail leader --start 2", "--start 2 --fail leader"],
+])("%s %s is refused with the order that runs", async (cluster, typed, reordered) => {
+  const { code, err } = await run(`simulate ${cluster} ${typed}`.split(" "));
+  expect([code, /; use (.*)/.exec(err)?.[1]]).toEqual([2, reordered]);
+  await simulate(`${cluster} ${reordered}`);
+});
+
+test.each([
+  "--servers 3 --leader 3 --start 1,2",
+  "--servers 3 --leader 3 --fail 3 --start 1,2,3",
+])("%s is refused, because the leader would begin without a quorum", async (flags) => {
+  const { code, err } = await run(`simulate ${flags}`.split(" "));
+  expect([code, err]).toEqual([2, expect.stringContaining("put --fail 1,2 before the first --start")]);
+  await simulate(flags.replace("--start", "--fail 1,2 --start"));
+});
+
+test.each([
+  ["--servers 5 --leader 3 --start 1,2", undefined],
+  ["--servers 4 --observers 4 --leader 3 --start 1,4", undefined],
+  ["--servers 3 --leader 3 --start 1,2 --protocol curator", undefined],
+  ["-", "{ servers: 3, leader: 3, steps: [start: 1, start: 2] }"],
+])("%s %s may start servers under the initial leader", async (flags, file) => {
+  expect((await simulate(flags, file)).steps).toMatch(/^start 1; start \d$/);
 });
 
 test.each([

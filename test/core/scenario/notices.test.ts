@@ -38,9 +38,9 @@ const uneven = withField("zxid", 8, 8, 7);
 
 describe("notices about the servers", () => {
   testNotice("assumed-zxids", [
-    ["", "--zxid 8,-,9,-", { sids: [2, 4], zxid: 9n }],
-    ['servers: [{ sid: 1, log: [3, 4] }, { sid: 2, zxid: "-" }]', "", { sids: [2], zxid: 4n }],
-    ['servers: [{ sid: 1, history: [[1, 6]] }, { sid: 2, zxid: "-" }]', "", { sids: [2], zxid: 6n }],
+    ["", "--zxid 8,-,9,-,9", { sids: [2, 4], zxid: 9n }],
+    ['servers: [{ sid: 3, log: [3, 4] }, { sid: 2, zxid: "-" }]', "", { sids: [2], zxid: 4n }],
+    ['servers: [{ sid: 3, history: [[1, 6]] }, { sid: 2, zxid: "-" }]', "", { sids: [2], zxid: 6n }],
     ["", "--zxid 8,9"],
   ]);
 
@@ -69,7 +69,7 @@ describe("notices about the servers", () => {
     [table(1, 2, 3), ""],
     [table(0, 2), ""],
     [table(1, 4), ""],
-    [table(1, 2, 4), "--leader 4 --start 1+2"],
+    [table(1, 2, 4), "--leader 4 --start 1"],
     [table(1, 2, 4), "--start 1+2"],
     [table(1, 2, 4), "--write 1"],
     [table(1, 2, 4), "--servers 1,2,4"],
@@ -191,20 +191,6 @@ describe("notices about the steps", () => {
     ["servers: 3\ndown: [3]", "--start all", { sids: [3] }],
     ["servers: 3\ndown: [3]", "--start all --start 3"],
     ["servers: 3\ndown: [3]", "--stop all"],
-  ]);
-
-  testNotice("late-start", [
-    ["", "--fail 3 --start 1,2,3", { withRestart: undefined }],
-    ["servers: 3\ndown: [3]", "--fail 2 --start 3", { withRestart: undefined }],
-    ["", "--servers 2 --fail 1,2 --start 1+2", { withRestart: "--servers 2 --fail 1,2 --restart 1,2" }],
-    ["servers: 2", "--fail 1,2 --start 1,2", { withRestart: "--fail 1,2 --restart 1 --restart 2" }],
-    ["", "--start 1,2,3 --fail 3"],
-    ["servers: 3", "--start 1,2,3"],
-    ["servers: 3", "--leader 1 --stop 3 --start 3"],
-    ["servers: 3", "--leader 1 --members 1,2,3 --fail 3 --start 3"],
-    ["servers: 3", "--leader 1 --fail follower --start 2"],
-    ["servers: 3", "--leader 1 --fail leader --start leader"],
-    ["servers: 3", "--leader 1 --fail 2,3 --start 2 --start 3"],
   ]);
 
   testNotice("ignored-order", [

@@ -1,11 +1,9 @@
 /** The exact steps that a description gives. `states.test.ts` checks how such runs end. */
 import { describe, expect, test } from "vitest";
 import { applyFlags } from "../../../src/core/scenario/flags/apply-flags.ts";
-import { fieldsOf } from "../../../src/core/scenario/model/description.ts";
 import type { InitialStates } from "../../../src/core/scenario/model/initial-states.ts";
 import { createStep } from "../../../src/core/scenario/model/written-step.ts";
 import { findFirstStarts } from "../../../src/core/scenario/plan/first-starts.ts";
-import { ignoreStates } from "../../../src/core/scenario/plan/released.ts";
 import { toScenario } from "../../../src/core/scenario/plan/scenario.ts";
 import { normalize } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
@@ -174,14 +172,6 @@ test.each([
 ])("with the note that the leader S1 crashed and %s, the initial leader is %j", async (line, leader) => {
   const { cluster } = await load("sid,zxid,note\n1,8,leader crashed\n2,8,\n3,8,\n", line);
   expect(cluster.leader).toBe(leader);
-});
-
-test.each([
-  ["joining", undefined],
-  ["together", 1],
-] as const)("if the states of containers that start %s are ignored, the leader is %j", (containers, leader) => {
-  const description = describeFive({ ...twoDown, containers }, "", { leader: 1 });
-  expect(fieldsOf(ignoreStates(description)).leader).toBe(leader);
 });
 
 test("the list of steps as a whole keeps its place in the file", async () => {

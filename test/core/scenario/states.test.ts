@@ -64,13 +64,7 @@ describe("a server that is described as down stays down until a step starts it",
     ["a start order replaces a leader and its down", "servers: 3\nleader: 1\ndown: [3]\n", "--start 1,2,3", 2, []],
     ["--leader makes a file's start a restart", "servers: 3\ndown: [3]\nsteps: [start 3]\n", "--leader 1", 1, []],
     ["--down makes it a first start", "servers: 3\nleader: 1\ndown: [3]\nsteps: [start 3]\n", "--down 2", 3, [2]],
-    [
-      "a --start that moves before --fail brings one back",
-      "servers: 3\nleader: 1\ndown: [3]\n",
-      "--fail 2 --start 3",
-      1,
-      [2],
-    ],
+    ["a --start after --fail brings one back", "servers: 3\nleader: 1\ndown: [3]\n", "--fail 2 --start 3", 3, [2]],
     [
       "a sentence's restart is the first start of one in --down",
       `${csv("up,up,up,up,down")}\nS2 is cut off from the others. S2 crashes. S2 restarts.\n`,
@@ -175,13 +169,8 @@ test.each([
   expect(await simulate(parallel, flags)).toEqual({ code: 2, err: expect.stringContaining(message) });
 });
 
-test("steps that are possible only without the states ignore them, and a note says so", async () => {
-  const result = await simulate(twoDown, "--start 4 --stop 1,2 --stop leader");
-  expect(result.steps).toEqual([{ start: [4] }, { fail: [1, 2] }, { fail: [3] }]);
-  expect(result.err).toContain("those states are ignored");
-});
-
 test.each([
+  "--start 4 --stop 1,2 --stop leader",
   "--stop 1 --start 1 --stop 1 --stop leader",
   "--start 4 --stop 1,2 --stop leader --stop leader",
 ])("%s is refused, and the states are not ignored", async (flags) => {

@@ -20,29 +20,10 @@ test.each([
   expect(await stepsOf(flags)).toEqual(steps);
 });
 
-test("a single --start still runs before --fail, with a note", async () => {
-  expect(await stepsOf("--fail 3 --start 1+2+3")).toEqual([{ start: [1, 2, 3] }, { fail: [3] }]);
-  expect((await call("simulate --fail 3 --start 1+2+3")).err).toContain("runs before the first --fail");
-  expect((await call("simulate --start 1+2+3 --fail 3")).err).toBe("");
-});
-
 test("the error for a restart of a server that has never run names --start, which works", async () => {
   const { code, err } = await call("simulate --servers 3 --start 1,2 --write 2 --restart 3");
   expect([code, err]).toEqual([2, expect.stringContaining("--start")]);
   expect((await call("simulate --servers 3 --start 1,2 --write 2 --start 3")).code).toBe(0);
-});
-
-test.each([
-  ["--servers 3 --leader 1 --down 3 --fail 2 --start 3", "--servers 3 --leader 1 --down 3 --fail 2 --restart 3"],
-  ["--fail 1,2,3 --start 1+2,3", "--servers 3 --fail 1,2,3 --restart 1,2 --restart 3"],
-])("the note on %s suggests %s, which works", async (flags, suggested) => {
-  const { code, err } = await call(`simulate ${flags}`);
-  expect([code, err]).toEqual([0, expect.stringContaining(`use ${suggested}\n`)]);
-  expect((await call(`simulate ${suggested}`)).code).toBe(0);
-});
-
-test("a late --start of servers that have not crashed gets no command with --restart", async () => {
-  expect((await call("simulate --fail 3 --start 1,2,3")).err).toContain("use --restart\n");
 });
 
 test("--restart 1+2,3 is one step, and a note shows two", async () => {
@@ -74,7 +55,7 @@ test("a note says when flags replace the steps of a scenario", async () => {
 
 test.each([
   ["--fail 1,2", "-,-,9,8,8"],
-  ["--down 3 --fail 5", "9,8,-,8,-"],
+  ["--leader 3 --down 3 --stop 5", "9,8,-,8,-"],
 ])("zxids for only the servers that survive %s get the suggestion %s, which works", async (flags, zxids) => {
   const { code, err } = await call(`simulate --servers 5 --zxid 9,8,8 ${flags}`);
   expect([code, err]).toEqual([2, expect.stringContaining(`--zxid ${zxids}\n`)]);
@@ -83,4 +64,7 @@ test.each([
 
 test("zxids that do not match the surviving servers get no suggestion", async () => {
   expect((await call("simulate --servers 5 --zxid 9,8,8 --fail 1")).err).toContain("expected one value for all");
+  expect((await call("simulate --servers 5 --zxid 9,8,8 --down 3 --fail 5")).err).toContain(
+    "expected one value for all",
+  );
 });
