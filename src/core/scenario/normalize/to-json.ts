@@ -97,7 +97,8 @@ export function serializeCluster(cluster: Cluster): ClusterJson {
 
 /** Returns a deep copy of the server, without `acceptedEpoch` if that equals `epoch`. */
 export function omitServerDefaults(server: Server): CompactServer {
-  const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, history, snapshot, members, ...others } = server;
+  const { sid, zxid, epoch, electionEpoch, acceptedEpoch, log, history, snapshot, members, assumed, ...others } =
+    server;
   return {
     sid,
     zxid,
@@ -108,6 +109,7 @@ export function omitServerDefaults(server: Server): CompactServer {
     ...(history && { history: structuredClone(history) }),
     ...(snapshot !== undefined && { snapshot }),
     ...others,
+    ...(assumed && { assumed: [...assumed] }),
     ...copyMembers(server),
   };
 }

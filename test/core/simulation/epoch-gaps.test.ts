@@ -1,0 +1,109 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { run } from "../../cli/fake-io.ts";
+import { property } from "../../support/property-runs.ts";
+import { sampleRuns } from "../../support/tiers.ts";
+
+async function simulate(flags: string, stdin?: string): Promise<string> {
+  const { code, out, err } = await run(`simulate ${flags}`.split(" "), stdin === undefined ? {} : { stdin });
+  expect(code, err).toBe(0);
+  return out;
+}
+
+const tell = async (flags: string, stdin?: string) => (await simulate(flags, stdin)).replace(/\s+/g, " ");
+
+test("a write is deleted if a follower shows that the next epoch began without it", async () => {
+  const text = await tell("--zxid 1:9,1:8,2:1 --epoch 1,2,2");
+  expect(text).toContain("S1 deletes the write with zxid 1:9");
+  expect(text).not.toMatch(/lacked the writes? with zxids? 1:9/);
+});
+
+test.each([
+  ["the follower is in the old epoch", "--zxid 1:9,1:8,2:1 --epoch 1,1,2", undefined],
+  ["the write's owner is in the new epoch", "--zxid 1:9,1:8,2:1 --epoch 2", undefined],
+  ["the servers of the new epoch differ", "--zxid 1:9,1:8,1:7,2:1,2:1 --epoch 1,2,2,2,2", undefined],
+  [
+    "a table leaves the follower's epoch open",
+    "- --start 1+3",
+    "sid,zxid,epoch,state\n1,1:9,1,up\n2,1:8,-,down\n3,2:1,2,up\n",
+  ],
+  ["the write is committed", "-", '{ zxids: ["1:9", "1:8", "2:1"], epochs: [1, 2, 2], committed: "1:9" }'],
+])("nothing is deleted if %s", async (_, flags, stdin) => {
+  expect(await tell(flags, stdin)).not.toContain("delete");
+});
+
+test.each([
+  "--epoch 1,2,2 --leader 3 --start 1",
+  "--leader 3 --start 1",
+])("the header of a trace reproduces the run with %s", async (flags) => {
+  const trace = await simulate(`--zxid 1:9,1:8,2:1 ${flags} --json`);
+  const { cluster } = JSON.parse(trace.split("\n")[0] ?? "");
+  expect(await simulate("- --json", JSON.stringify(cluster))).toBe(trace);
+});
+
+test("an epoch that a follower only takes from its leader shows nothing", async () => {
+  const flags = "--zxid 1:9,1:8,2:1 --leader 3 --start 1";
+  expect(await tell(flags)).toContain("S3 has it");
+  expect(await tell(`${flags} --epoch 1,2,2`)).toMatch(
+    /S1 deletes the write with zxid 1:9: no other server ever had it/,
+  );
+});
+
+interface Disk {
+  readonly sid: number;
+  readonly zxid: string;
+  readonly epoch: number;
+  readonly acceptedEpoch: number;
+}
+
+async function runFile(scenario: object) {
+  const lines = (await simulate("- --json", JSON.stringify(scenario))).trimEnd().split("\n");
+  const events = lines.map((line) => JSON.parse(line));
+  const disks: Disk[] = events
+    .at(-1)
+    .servers.map(({ sid, lastZxid, currentEpoch, acceptedEpoch }: Record<string, never>) => ({
+      sid,
+      zxid: lastZxid,
+      epoch: currentEpoch,
+      acceptedEpoch,
+    }));
+  const inLastStep = events.slice(events.findLastIndex(({ type }) => type === "step"));
+  const deleted = inLastStep.flatMap(({ sid, detail }) =>
+    detail?.discarded?.length ? `${sid}: ${detail.discarded}` : [],
+  );
+  return { disks, deleted: [...new Set(deleted)].sort() };
+}
+
+const stories = fc.record({
+  committed: fc.integer({ min: 1, max: 4 }),
+  uncommitted: fc.integer({ min: 0, max: 3 }),
+  reach: fc.subarray([1, 2, 3, 4], { maxLength: 1 }),
+  crashing: fc.subarray([1, 2, 3, 4], { maxLength: 1 }),
+  missing: fc.subarray([1, 2, 3, 4], { minLength: 1, maxLength: 2 }),
+  later: fc.integer({ min: 0, max: 3 }),
+});
+
+test("the zxids and epochs that steps reach delete the same writes as the steps", property, async () => {
+  const all = [1, 2, 3, 4, 5];
+  const law = fc.asyncProperty(stories, async ({ committed, uncommitted, reach, crashing, missing, later }) => {
+    // Leader S5 crashes during a write. A new epoch begins, and some of its followers miss its writes.
+    const steps: object[] = [
+      { start: all },
+      { write: committed },
+      ...(uncommitted > 0 ? [{ write: { n: uncommitted, reach } }] : []),
+      { fail: [5, ...crashing] },
+      { partition: [missing] },
+      ...(later > 0 ? [{ write: later }] : []),
+      { fail: "all" },
+      { heal: true },
+    ];
+    const { disks } = await runFile({ servers: 5, steps });
+    const newest = Math.max(...disks.map(({ epoch }) => epoch));
+    // Otherwise the values do not tell where the newest epoch began.
+    fc.pre(disks.some(({ epoch, zxid }) => epoch === newest && BigInt(zxid) >> 32n < newest));
+
+    const bySteps = await runFile({ servers: 5, steps: [...steps, { restart: all }] });
+    expect((await runFile({ servers: disks })).deleted).toEqual(bySteps.deleted);
+  });
+  await fc.assert(law, sampleRuns(100));
+});
