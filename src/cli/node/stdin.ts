@@ -49,6 +49,20 @@ export function hasPipeWriter(): boolean {
   return entries("/proc").some((pid) => /^\d+$/.test(pid) && !ancestors.has(pid) && isWriterOf(pipe, pid));
 }
 
+const shellPath = /\/(?:(?:a|ba|c|da|k|mk|tc|z)?sh|fish|pwsh|busybox)[\d.-]*$/;
+
+/**
+ * Returns whether the command line gave this process its standard input, as in `false | zk-elect`: the parent is a shell,
+ * and has another one. A pipe from CI or from another program does not count. Needs Linux's /proc.
+ */
+export function isStdinRedirected(): boolean {
+  const parent = String(process.ppid);
+  const parentInput = linkOf(parent, "0");
+  return (
+    parentInput !== undefined && parentInput !== linkOf("self", "0") && shellPath.test(linkOf(parent, "exe") ?? "")
+  );
+}
+
 function isWriterOf(pipe: string, pid: string): boolean {
   return entries(`/proc/${pid}/fd`).some((fd) => {
     if (linkOf(pid, fd) !== pipe) return false;

@@ -18,7 +18,7 @@ sampleEach(["simulate", "explain", "compare", "quiz"])("%s reads a pipe if no in
   expect(out).not.toBe((await run([command])).out);
 });
 
-test("after an empty pipe, simulate runs the example with a note, but explain reports an error", async () => {
+test("after an empty pipe that may be inherited, simulate runs the example with a note, but explain reports an error", async () => {
   expect(await run(["simulate"], { stdin: "" })).toMatchObject({
     code: 0,
     out: (await run(["simulate"])).out,
@@ -114,5 +114,22 @@ test.runIf(existsSync("/proc/self/fd") && !isQuickTier)(
       out: (await run(["simulate"])).out,
       err: expect.stringContaining("standard input is ignored, because no data arrived within 2 s"),
     });
+  },
+);
+
+test.runIf(existsSync("/proc/self/fd") && !isQuickTier)(
+  "an empty pipe in the command line is an error, but one that is only inherited is no input",
+  async () => {
+    const inShell = (line: string) => waitForExit(spawn("sh", ["-c", line], { env: {} }));
+    for (const words of ["simulate --json", "simulate --then --fail leader", "compare", "quiz", "check"]) {
+      const refused = { code: 2, out: "", err: expect.stringContaining("this input is empty") };
+      expect(await inShell(`false | ${command} ${words}`), words).toMatchObject(refused);
+    }
+    expect(await inShell(`false | ${command} simulate --zxid 9,8,8`)).toMatchObject({ code: 0, err: "" });
+
+    const example = { code: 0, out: (await run(["simulate"])).out };
+    expect(await inShell(`false | sh -c '${command} simulate; exit $?'`)).toMatchObject(example);
+    expect(await inShell(`${command} simulate </dev/null`)).toMatchObject(example);
+    expect(await waitForExit(start(["simulate"], { input: "" }))).toMatchObject(example);
   },
 );
