@@ -121,12 +121,11 @@ test.each([
 });
 
 test.each([
-  ["1-3 4-5", true],
   ["1+2+3 4+5", true],
   ["1 2 3 4 5", true],
   ["1-3/4-5", false],
-  // PowerShell passes `1-2,4-5` in this form, and S3 is the other side.
-  ["1-2 4-5", false],
+  // PowerShell passes `4,5` in this form, and the others are the other side.
+  ["4 5", false],
 ])("the partition %j gets a note if it separates no servers: %s", async (sides, hasNote) => {
   const { code, err } = await run(["simulate", "--servers", "5", "--leader", "5", "--partition", sides]);
   expect([code, err.includes("all servers on one side")]).toEqual([0, hasNote]);
@@ -142,7 +141,7 @@ test.each([
   ["explain --verbose", "did you mean --full?"],
   ["simulate --servers 1 2 4", ": --servers 1,2,4"],
   ["simulate -n 1 2 4", ": --servers 1,2,4"],
-  ["simulate -n 5 --partition 4 5", ": --partition 4/5"],
+  ["simulate -n 5 --partition 4 5", ": --partition S4/S5"],
   ["simulate --zxid 9 8 -", ": --zxid 9,8"],
   ["simulate --zxid 9,8,9 1", "found 1 without an option after --zxid 9,8,9"],
   ["simulate --servers 5 9,8,6", "found 9,8,6 without an option after --servers 5"],

@@ -1,12 +1,15 @@
-/** The numbers in `--partition 3/2` and `--observers 2` are sids, but people also type them as counts. */
+/** People type the numbers in `--partition 3/2` and `--observers 2` as sids, and also as counts. */
 
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { InputError } from "../../errors/input-error.ts";
 import { type Description, fieldsOf, sidsIn } from "../model/description.ts";
 import { NameResolver } from "../model/given-names.ts";
 import type { ImportNotice, PartitionNumbers } from "../model/import-notice.ts";
+import { spellOutSids } from "../model/server-names.ts";
 import { inferServerCount } from "./apply-servers.ts";
 import { type FlagValues, parseFlags, type ScenarioFlags, type StepFlag, toAsciiPunctuation } from "./parse-flags.ts";
 
-/** Rewrites the numbers that can only be counts as sids. Notices tell that, and name the numbers that could be either. */
+/** Rewrites a partition that can only be sizes, and refuses one that may be sizes or sids. */
 export function resolveCounts(
   written: Description | undefined,
   typed: ScenarioFlags,
@@ -15,9 +18,11 @@ export function resolveCounts(
   const sids = listSids(written, values).toSorted((a, b) => a - b);
   const partitions = new Map<string, PartitionNumbers>();
   const resolve = (step: StepFlag): StepFlag => {
-    const partition = step.flag === "partition" ? readPartition(step.text, sids) : undefined;
-    if (partition) partitions.set(partition.typed, partition);
-    return partition?.reading === "sizes" ? { ...step, text: partition.sides.join("/") } : step;
+    const numbers = step.flag === "partition" ? readLoneNumbers(step.text) : undefined;
+    const sides = numbers && sids.length > 0 && readAsSizes(numbers, sids);
+    if (!sides) return step;
+    partitions.set(step.text, { typed: numbers.join("/"), reading: "sizes", sides });
+    return { ...step, text: sides.join("/") };
   };
   const flags = { ...typed, steps: typed.steps?.map(resolve), laterSteps: typed.laterSteps?.map(resolve) };
 
@@ -31,11 +36,23 @@ export function resolveCounts(
   return { flags, notices };
 }
 
+/** Returns the sides, or undefined if the numbers can only be sids. */
+function readAsSizes(numbers: readonly number[], sids: readonly number[]): number[][] | undefined {
+  const typed = numbers.join("/");
+  const sides = splitBySizes(numbers, sids);
+  const refuse = (fault: ErrorCode) => new InputError([{ path: "--partition", fault }]);
+  if (!sides && hasRepeat(numbers)) throw refuse(["sizesDoNotAddUp", typed, sids.length]);
+  const mayBeSids = !hasRepeat(numbers) && numbers.every((sid) => sids.includes(sid));
+  if (sides && mayBeSids) throw refuse(["sizesOrSids", typed, sides.join("/"), spellOutSids(typed)]);
+  return sides;
+}
+
 /** A stored file must keep its meaning, so its numbers stay sids even if they repeat. */
 function findSizesInFile(texts: Description["partitionTexts"], sids: readonly number[]): PartitionNumbers[] {
   return [...new Set(texts)].flatMap((text) => {
-    const partition = readPartition(text, sids);
-    return partition && "sides" in partition ? { ...partition, reading: "sids-in-file" } : [];
+    const numbers = readLoneNumbers(text);
+    const sides = numbers && splitBySizes(numbers, sids);
+    return sides ? { typed: numbers.join("/"), reading: "sids-in-file", sides } : [];
   });
 }
 
@@ -46,16 +63,20 @@ function listSids(written: Description | undefined, values: FlagValues): number[
 }
 
 /** Undefined if the sides are plainly servers, as in `1,2/3` and `S3/S2`. */
-function readPartition(text: string, sids: readonly number[]): PartitionNumbers | undefined {
-  const parts = toAsciiPunctuation(text).split(/[/|]/);
-  if (parts.length < 2 || !parts.every((part) => /^[1-9]\d*$/.test(part.trim()))) return undefined;
-  const sizes = parts.map(Number);
-  const typed = sizes.join("/");
-  const hasRepeat = new Set(sizes).size < sizes.length;
-  const addsUp = sizes.reduce((sum, size) => sum + size) === sids.length;
-  if (!addsUp) return hasRepeat ? { typed, reading: "wrong-sum", serverCount: sids.length } : undefined;
+function readLoneNumbers(partition: string): number[] | undefined {
+  const parts = toAsciiPunctuation(partition).split(/[/|]/);
+  return parts.length > 1 && parts.every((part) => /^[1-9]\d*$/.test(part.trim())) ? parts.map(Number) : undefined;
+}
+
+function hasRepeat(numbers: readonly number[]): boolean {
+  return new Set(numbers).size < numbers.length;
+}
+
+/** Undefined if the sizes do not add up. */
+function splitBySizes(sizes: readonly number[], sids: readonly number[]): number[][] | undefined {
+  if (sizes.reduce((sum, size) => sum + size) !== sids.length) return undefined;
   const unplaced = [...sids];
-  return { typed, reading: hasRepeat ? "sizes" : "sids", sides: sizes.map((size) => unplaced.splice(0, size)) };
+  return sizes.map((size) => unplaced.splice(0, size));
 }
 
 /** Fewer voters survive no failure. */

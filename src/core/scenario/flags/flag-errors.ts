@@ -2,6 +2,7 @@ import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
 import type { Description, PlannedDescription, ValidationIssue } from "../model/description.ts";
 import { findNotice } from "../model/import-notice.ts";
+import { spellOutSids } from "../model/server-names.ts";
 import type { WrittenStep } from "../model/written-step.ts";
 
 /**
@@ -98,6 +99,6 @@ function suggestStops(option: string, steps: readonly WrittenStep[], issues: rea
 function formatStepFlag({ kind, flag, targets, sides, fields }: WrittenStep): string {
   if (kind === "heal") return "--heal";
   if (kind === "write") return `--write ${fields.write}`;
-  if (kind === "partition") return `--partition ${sides.join("/")}`;
+  if (kind === "partition") return `--partition ${spellOutSids(sides.join("/"))}`;
   return `--${flag} ${targets.join(flag === "start" ? "+" : ",")}`;
 }
