@@ -74,7 +74,7 @@ describe("--down next to --start", () => {
   test("keeps its result, and gets a note whose flag crashes the server", async () => {
     const { out, err } = await call("simulate --servers 5 --start 1,2,3,4,5 --down 3");
     expect(out).toBe((await call("simulate --servers 5 --start 1,2,3,4,5")).out);
-    expect(linesOf(err)).toEqual([expect.stringMatching(/starts S3\. .* replace --down with --fail 3$/)]);
+    expect(linesOf(err)).toEqual([expect.stringMatching(/starts S3\. .* remove --down, and put --fail 3 after --start$/)]);
     expect((await call("simulate --servers 5 --start 1,2,3,4,5 --fail 3")).out).toContain("S3 fails");
   });
 
@@ -85,7 +85,7 @@ describe("--down next to --start", () => {
     "--leader 1 --down 3 --start 2,3",
   ])("%s does what it says, and gets no such note", async (flags) => {
     const { code, err } = await call(`simulate --servers 3 ${flags}`);
-    expect([code, err.includes("replace --down")]).toEqual([0, false]);
+    expect([code, err.includes("remove --down")]).toEqual([0, false]);
   });
 });
 

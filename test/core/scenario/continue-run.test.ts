@@ -35,7 +35,7 @@ test("a continued run repeats every event of the original run, and then takes th
     fc.constantFrom(
       "",
       "one-up.csv",
-      "two-down.csv --start 4 --stop 1,2 --stop leader",
+      "two-down.csv --start 4 --stop leader",
       "--servers 3 --fail 3",
       "--servers 5 --start 1,2",
       "--servers 5 --down 4,5",

@@ -42,7 +42,7 @@ sampleEach([
 });
 
 sampleEach([
-  [`${article} --start 1+2+3+4+5`, firstElection],
+  [`--start 1+2+3+4+5 ${article}`, firstElection],
   ["--servers 5 --zxid 8 --fail 3,5", firstElection],
   ["steps.json", firstElection],
   ["started.txt", firstElection],
@@ -110,7 +110,7 @@ test("the page can restart a failed server, and export the result", async () => 
 
 test.each([
   `${article} --restart 3`,
-  `${article} --start 1+2+3+4+5`,
+  `--start 1+2+3+4+5 ${article}`,
 ])("%s can be run again from its trace's header, and as a command line", async (args) => {
   const { out, cluster } = await traceOf(args);
   const stdin = JSON.stringify(cluster);

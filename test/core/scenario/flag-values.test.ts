@@ -70,7 +70,7 @@ test.each([
   ["--partition all", ["roleAsServer", '"all"', "--partition follower,follower", false]],
   ["--servers 3 --fail observers", ["roleAsServer", '"observers"', "--fail follower,follower", true]],
   ["--servers 3 --zxid 8,7 --fail 2", ["zxidsOfRunning", 2, 3, "8,-,7"]],
-  ["--servers 4 --zxid 8,7 --down 1 --write 2 --fail 3", ["zxidsOfRunning", 2, 4, "-,8,-,7"]],
+  ["--servers 4 --zxid 8,7 --down 1,3 --write 2", ["zxidsOfRunning", 2, 4, "-,8,-,7"]],
   ["--servers 3 --zxid 8,(1,7) --fail 2", ["tooFewZxids", 2, 3, expect.anything()]],
   ["--servers 3 --zxid 8,7 --pause 2", ["tooFewZxids", 2, 3, expect.anything()]],
   ["--servers 2 --zxid 8,7,7", ["valueCount", 3, 2, expect.anything()]],
@@ -184,7 +184,6 @@ describe("a cluster as flags", () => {
     "steps: [{ write: { n: 1, reach: [1] } }]",
     "steps: [{ write: { n: 1, via: 1 } }]",
     "steps: [{ wait: 5 }]",
-    "leader: 1\nsteps: [{ fail: [2] }, { start: [3] }]",
   ])("no flags can say %j", async (fields) => {
     expect(await toLine(`servers: 3\n${fields}`, "")).toBeUndefined();
   });

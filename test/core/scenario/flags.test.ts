@@ -62,8 +62,8 @@ describe("flags without a file", () => {
     ]);
   });
 
-  test("starts are moved before a crash, and one --fail is one step", async () => {
-    expect((await withFlags({ servers: "3", steps: [fail("3,1"), start("1, 2, 3")] })).steps).toEqual([
+  test("--start 1,2,3 is three steps, and one --fail is one step", async () => {
+    expect((await withFlags({ servers: "3", steps: [start("1, 2, 3"), fail("3,1")] })).steps).toEqual([
       ...[1, 2, 3].map((sid) => ({ action: { kind: "start", sids: [sid] } })),
       { action: { kind: "fail", sids: [3, 1] } },
     ]);

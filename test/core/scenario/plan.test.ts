@@ -33,7 +33,7 @@ test.each<[InitialStates, string, string]>([
   [allUp, "--down 4 --start all --stop leader --start 3 --start 4", "all,4"],
   [allUp, "--down 4 --leader 3 --start 4", ""],
   [allUp, "--leader 3 --fail leader --start 4 --start 5", "4,5"],
-  [allUp, "--leader 3 --stop leader --start 4", ""],
+  [allUp, "--leader 3 --stop leader --start 4", "4"],
   [twoDown, "--leader 3 --stop 1 --start 1+4", ""],
   [twoDown, "--leader 3 --stop 1 --start 1+2+4", "2,4"],
   [twoDown, "--leader 3 --start 4", "4"],

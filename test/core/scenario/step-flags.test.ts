@@ -55,7 +55,7 @@ test("a note says when flags replace the steps of a scenario", async () => {
 
 test.each([
   ["--fail 1,2", "-,-,9,8,8"],
-  ["--leader 3 --down 3 --stop 5", "9,8,-,8,-"],
+  ["--leader 3 --stop 3,5", "9,8,-,8,-"],
 ])("zxids for only the servers that survive %s get the suggestion %s, which works", async (flags, zxids) => {
   const { code, err } = await call(`simulate --servers 5 --zxid 9,8,8 ${flags}`);
   expect([code, err]).toEqual([2, expect.stringContaining(`--zxid ${zxids}\n`)]);

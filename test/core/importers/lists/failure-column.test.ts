@@ -113,7 +113,7 @@ test.each(["no,no,ture", "no,no,4", "✓,✓,✗"])("YAML and JSON refuse the la
 });
 
 test.each([
-  "sid,zxid,state\n1,8,*\n2,*,\n3,8,,*\n***\n",
+  "sid,zxid,state\n1,8,*\n2,8,\n3,8,,*\n***\n",
   "* sid zxid\n* 1 8\n* 2 8\n* 3 8 *\n",
   "sid 1 2 3\nzxid 8 8 8 *\n",
 ])("a star elsewhere says nothing: %j", async (text) => {

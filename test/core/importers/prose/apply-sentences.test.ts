@@ -3,7 +3,7 @@ import { run } from "../../../cli/fake-io.ts";
 
 test.each([
   "There are 5 servers. S1 has zxid 9, S2 has zxid 8. S1 and S2 start.",
-  "Five servers. S1 has zxid 9. S2 has zxid 8. S3 is the leader. S3 crashes. S5 restarts.",
+  "Five servers. S4 has zxid 9. S5 has zxid 8. S3 is the leader. S3 crashes. S1 restarts.",
   "sid,zxid,epoch,role\n2,8,1,follower\n4,9,1,leader\n6,7,1,follower\n\nThe leader crashes.",
   "S1 has zxid 8, S2 has zxid 8, S3 has zxid 8. The leader crashes.",
 ])("the command for a list with sentences gives the same trace as the text: %j", async (stdin) => {

@@ -4,12 +4,13 @@ import { flagsOf } from "../helpers.ts";
 
 const leaderCrashes = "Five servers. S3 is the leader. S3 crashes.";
 const twoZxids = "Five servers. S1 has zxid 9. S2 has zxid 8. S3 is the leader.";
+const lastTwoZxids = "Five servers. S4 has zxid 9. S5 has zxid 8. S3 is the leader.";
 
 test.each([
-  [`${twoZxids} S3 crashes.`, "--servers 5 --zxid 9,8,-,-,- --leader 3 --fail 3", [3]],
-  [`${twoZxids} S3 pauses.`, "--servers 5 --zxid 9,8,-,-,- --leader 3 --pause 3", []],
-  [`${twoZxids} S3 crashes. S5 restarts.`, "--zxid 9,8,-,-,0 --leader 3 --fail 5 --fail 3 --restart 5", [3]],
-  [`${twoZxids} S3 crashes. S5 starts.`, "--zxid 9,8,-,-,0 --leader 3 --fail 5 --fail 3 --restart 5", [3]],
+  [`${lastTwoZxids} S3 crashes.`, "--servers 5 --zxid -,-,-,9,8 --leader 3 --fail 3", [3]],
+  [`${lastTwoZxids} S3 pauses.`, "--servers 5 --zxid -,-,-,9,8 --leader 3 --pause 3", []],
+  [`${lastTwoZxids} S3 crashes. S1 restarts.`, "--zxid 0,-,-,9,8 --leader 3 --fail 1 --fail 3 --restart 1", [3]],
+  [`${lastTwoZxids} S3 crashes. S1 starts.`, "--zxid 0,-,-,9,8 --leader 3 --fail 1 --fail 3 --restart 1", [3]],
   [`${twoZxids} S3 crashes. S1 and S2 are left.`, "--leader 3 --fail 4,5 --fail 3", [3, 4, 5]],
   [twoZxids, "--leader 3 --fail 4,5", [4, 5]],
   ["Five servers. S1 has zxid 8, S2 has zxid 8, S4 has zxid 7. Who wins?", "--zxid 8,8,0,7,0 --start 1+2+4", [3, 5]],
