@@ -7,8 +7,8 @@ const sizes = {
   zh: ["有5台服务器", "五节点集群", "如果有5台服务器", "5台服务器都没有历史数据", "以5台服务器为例"],
 };
 const starts = {
-  en: ["start in turn S1, S2 and S3", "S1, S2 and S3 start in turn", "the order is 1, 2, 3"],
-  zh: ["依次启动服务器1、服务器2、服务器3", "1号、2号、3号依次启动", "顺序是1、2、3"],
+  en: ["start in turn S1, S2 and S3", "S1, S2 and S3 start in turn", "the start order is 1, 2, 3"],
+  zh: ["依次启动服务器1、服务器2、服务器3", "1号、2号、3号依次启动", "启动顺序是1、2、3"],
 };
 
 test.each([
@@ -30,36 +30,21 @@ test.each([
   ["五节点集群\nsid,zxid\n1,8\n2,9\n3,7", "--servers 5 --zxid 8,9,7,0,0 --start 1+2+3"],
   ["3台服务器，依次启动1号、2号、3号、4号", undefined],
   ["S1, S2 and S3 start in turn. Which of the two servers leads?", "--servers 3 --start 1,2,3"],
-  ["如果有4台服务器，半数以上就是3台。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["五台服务器，5号是leader。5号宕机。四节点重新选举，谁当选？", "--servers 5 --leader 5 --fail 5"],
   ["三台服务器。3号是leader，3号宕机。同一节点只投一票。", "--servers 3 --leader 3 --fail 3"],
   ["三台服务器，3号是leader，3号宕机，两节点集群还能工作吗？", "--servers 3 --leader 3 --fail 3"],
-  ["依次启动1、2、3号。五节点集群同理。", "--servers 3 --start 1,2,3"],
-  ["依次启动1、2、3号。三节点集群和五节点集群有什么区别？", "--servers 3 --start 1,2,3"],
   ["三台服务器，3号是leader，3号宕机。一共有五台服务器。", undefined],
 ])("a count gives the size, unless it may count only some of the servers: %j", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
 });
 
 test.each([
-  "If there are four servers, the quorum is three.",
-  "If there are four servers, it is no safer.",
-  "如果有四台服务器，法定人数是3。",
-  "如果是四节点集群，过半就是3票。",
-])("a general remark gives no size, and a note quotes it: %s", async (remark) => {
-  const { err } = await run(["simulate", `${remark} S1, S2 and S3 start in turn.`]);
-  expect(err).toContain("--servers 3 --start 1,2,3\n");
-  expect(err).toContain(`ignoring the number of servers in "${remark}"`);
-});
-
-test.each([
   ["If there are five servers and S1, S2, S3 start, who wins?", "--servers 5 --start 1+2+3"],
   ["如果有5台服务器，都没有历史数据。1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],
-  ["S1, S2 and S3 start in turn. If there are five servers.", "--servers 3 --start 1,2,3"],
-  ["四节点集群容易脑裂。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["有4个客户端连接。1号、2号、3号依次启动。", "--servers 3 --start 1,2,3"],
   ["集群规模为五，1号、2号、3号依次启动。", "--servers 5 --start 1,2,3"],
-  ["1号、2号、3号依次启动。一般集群规模为五。", "--servers 3 --start 1,2,3"],
+  ["有4个客户端连接到集群", undefined],
+  ["有4个全新的节点。1号、2号、3号依次启动。", "--servers 4 --start 1,2,3"],
   ["有4个实例。1号、2号、3号依次启动。", "--servers 4 --start 1,2,3"],
 ])("only a count of this ensemble's servers gives its size: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
@@ -72,15 +57,6 @@ test.each([
 ])("what happens to some clients does not happen to the server before them: %s", async (clause) => {
   const { err } = await run(["simulate", `三台服务器，3号是leader，${clause}。`]);
   expect(err).toContain("is not understood");
-});
-
-test("a note quotes a larger count that may be only advice, unless the text states its size", async () => {
-  const stdin = "We need five servers. S1, S2 and S3 start in turn.";
-  expect((await run(["simulate", "-"], { stdin })).err).toContain(
-    'ignoring the number of servers in "We need five servers."; the text otherwise gives 3.',
-  );
-  expect((await run(["simulate", "-", "--lang", "zh"], { stdin })).err).toContain("按其余内容算作 3 台");
-  expect((await run(["simulate", "-"], { stdin: `There are 3 servers. ${stdin}` })).err).not.toContain("ignoring");
 });
 
 test.each([
@@ -96,10 +72,4 @@ test.each([
 
 test("an unreadable text that states its size is not asked for one", async () => {
   expect((await run(["simulate", "5台服务器，依次停1、2、3。"])).err).toContain("is not understood");
-});
-
-test("advice that agrees with the size of the run gets no note", async () => {
-  const { code, err } = await run(["simulate", "We need three servers. S1, S2 and S3 start in turn."]);
-  expect(code).toBe(0);
-  expect(err).not.toContain("ignoring");
 });

@@ -1,16 +1,24 @@
 /** Finds the words that mention an event, so that a note can name the sentence if it adds no step. */
 import type { StepFlag } from "../../../scenario/flags/parse-flags.ts";
+import { findClause } from "./clause.ts";
 import type { ParserState } from "./parser-state.ts";
+import { means } from "./senses.ts";
 import { hasKind, type Token, type TokenKind } from "./tokenize.ts";
 
 export interface EventWord {
   /** The flag for such an event. */
   readonly flag: StepFlag["flag"];
   readonly at: number;
+  /** False for nouns, and for the words for writes and added servers, which are too loose to refuse a text. */
+  readonly isVerb?: boolean;
   /** As in "after the crash", which may refer to an event in another sentence. */
   readonly isNoun?: boolean;
   /** As in "start all servers", which needs no step unless the text starts only some. */
   readonly isAboutAll?: boolean;
+  /** A word such as "start" whose clause gave no fact. */
+  readonly isBare?: boolean;
+  /** A bare start that picks no servers, as in "five servers start" and "start the cluster". */
+  readonly isDefault?: boolean;
 }
 
 const flagsByKind: { readonly [kind in TokenKind]?: StepFlag["flag"] } = {
@@ -44,8 +52,10 @@ const unreadEvents = [
 export function findEventWords(text: string, state: ParserState): EventWord[] {
   const known = state.words.flatMap(({ kind, text: word, at }, index): EventWord[] => {
     const flag = flagsByKind[kind];
-    if (!flag || word === "without" || isNegated(state.words, index) || isDefaultStart(state, index)) return [];
-    return [{ flag, at, isNoun: kind === "failure", isAboutAll: findObject(state.words, index)?.kind === "all" }];
+    if (!flag || word === "without" || isNegated(state.words, index)) return [];
+    return flag === "start"
+      ? describeStart(state, index, at)
+      : [{ flag, at, isNoun: kind === "failure", isVerb: kind !== "failure" }];
   });
   return [...known, ...findUnreadEvents(text)].sort((a, b) => a.at - b.at);
 }
@@ -78,14 +88,15 @@ function isNegated(words: readonly Token[], index: number): boolean {
   return words.slice(0, index).findLast((word) => !hasKind(word, ["fill", "kind", "is"]))?.kind === "not";
 }
 
-function findObject(words: readonly Token[], index: number): Token | undefined {
-  return words.slice(index + 1).find(({ kind }) => kind !== "fill");
-}
-
-/** "At startup" and "when the cluster starts" need no step. */
-function isDefaultStart({ words, consumed, facts }: ParserState, index: number): boolean {
-  const word = words[index];
-  if (word?.kind !== "start" || /join|加入/.test(word.text)) return false;
-  if (hasKind(findObject(words, index), ["it", "leader", "follower", "others", "all"])) return false;
-  return consumed.has(index) && !facts.some(({ says }) => says === "start" || says === "count");
+function describeStart({ words, consumed, actions }: ParserState, index: number, at: number): EventWord[] {
+  const clause = findClause(words, index);
+  const object = clause.afterVerb.find(({ kind }) => kind !== "fill");
+  const isBare = !clause.words.some((word) => actions.includes(words.indexOf(word)));
+  const picksServers = hasKind(object, ["it", "leader", "follower", "others", "all"]) || means(words[index], "join");
+  const isDefault = isBare && consumed.has(index) && !picksServers;
+  // "At startup" and "they start an election" bring no crashed server back.
+  const isAboutElection =
+    words[index]?.text === "startup" || clause.words.some((word) => hasKind(word, ["talk", "elected"]));
+  if (isDefault && isAboutElection) return [];
+  return [{ flag: "start", at, isVerb: true, isAboutAll: object?.kind === "all", isBare, isDefault }];
 }

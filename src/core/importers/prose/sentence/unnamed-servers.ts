@@ -1,5 +1,5 @@
 /** An event that names no server is about the one that was named last. Other words may say more, or contradict that. */
-import type { ServerReference } from "./parse-server-reference.ts";
+import { isNewLeaderNoun, type ServerReference } from "./parse-server-reference.ts";
 import type { ParserState, ServerEventKind } from "./parser-state.ts";
 import { means } from "./senses.ts";
 import { hasKind, hasText, type Token, type TokenKind } from "./tokenize.ts";
@@ -16,12 +16,13 @@ export function describeUnnamedServers(
   const { words, currentToken } = state;
   const before = words.slice(0, currentToken).findLast(({ kind }) => kind !== "fill");
   const object = words.slice(currentToken + 1).find(({ kind }) => kind !== "fill");
-  const startsClause = currentToken === 0 || hasKind(words[currentToken - 1], ["joint", "and", "sign"]);
-  const hasUnreadObject = startsClause && (isJoinedNumbers(object) || means(object, "share"));
+  const lacksSubject = before === undefined || hasKind(before, ["joint", "and", "sign", "word"]);
+  const hasUnreadObject =
+    lacksSubject && (isJoinedNumbers(object) || means(object, "share") || isNewLeaderNoun(object));
   if (isJoinedNumbers(before) || hasUnreadObject) return { ...who, describedAs: "unknown" };
   // "Restart the servers" does mean those that have just crashed.
   const mayMeanOthers = event !== "restart" || hasText(words[currentToken + 1], /^an?$/);
-  if (startsClause && mayMeanOthers && hasKind(object, nounKinds)) return describeObject(state, who);
+  if (lacksSubject && mayMeanOthers && hasKind(object, nounKinds)) return describeObject(state, who);
 
   const pronoun = state.clause.beforeVerb.findLast((word) => word.kind === "it" || word.text === "both");
   const isPlural = who.roleOrPronoun === "it" && hasText(pronoun, /^(?:they|both|它们|两者)$/);

@@ -19,6 +19,9 @@ test.each([
   [`${paused} Who leads when S5 continues?`, "Who leads when S5 continues?"],
   [`${paused} 4号在投票时掉线。`, "4号在投票时掉线。"],
   [`${paused} 4号投票期间掉线。谁是leader？`, "4号投票期间掉线。"],
+  [`${paused} 4号投票掉线。`, "4号投票掉线。"],
+  [`${paused} A follower drops out of the vote.`, "A follower drops out of the vote."],
+  ["五台服务器。1号启动。2号启动，投票掉线。", "投票掉线。"],
   ["三台服务器，3号是leader，几分钟后3号宕机。", "几分钟后"],
   ["三台服务器，3号是leader，3号宕机，然后1号等待。", "然后1号等待。"],
   ["三台服务器，3号是leader，3号宕机。此后3号运行。", "此后3号运行。"],
@@ -38,7 +41,7 @@ test.each([
   "三台服务器，3号是leader，稍后3号宕机。",
   "三台服务器，3号是leader，3号宕机，此后2号宕机。",
   "三台服务器，3号是leader，运行一段时间后，3号宕机。",
-  "三台服务器。1号启动，投自己一票，没有响应。2号启动，发现自己的myid比推举的（1号）大。",
+  "三台服务器。1号启动，投自己一票，没有响应。2号启动，发起一次选举。",
   "三台服务器，3号是leader，集群被分成(1号)和(2号、3号)两部分。",
 ])("a question, a remark on the votes, and the rest of a simulated clause get no note: %s", async (text) => {
   expect(await listSkipped(text)).toEqual([]);

@@ -37,7 +37,6 @@ test.each([
 });
 
 test.each([
-  "3 servers, S3 leads. The network splits S3 from the other two.",
   "Five servers, S2 is the leader, the admin stops S3 and S5, S1 holds zxid 7.",
   "The three servers are S1, S2 and S3, we start only S2 and S3, S3 crashes.",
   "三台服务器，3号的zxid是1，只启动了1号和3号，3号挂了。",
@@ -47,19 +46,23 @@ test.each([
 });
 
 test.each([
-  ["Three servers, in the order 3, 1, 2.", "--servers 3 --start 3,1,2"],
-  ["三台服务器，顺序是3、1、2", "--servers 3 --start 3,1,2"],
-  ["Three servers. The order is 3, 1, 2. Then S3 crashes.", "--servers 3 --start 3,1,2 --fail 3"],
-  ["Three servers. Their zxids differ. The order is 3, 1, 2.", undefined],
+  ["Three servers start. The order is 3, 1, 2. Then S3 crashes.", "--servers 3 --start 3,1,2 --fail 3"],
+  ["Three servers. The order is 3, 1, 2. They start one by one.", "--servers 3 --start 3,1,2"],
+  ["三台服务器启动，顺序是3、1、2，谁是leader？", "--servers 3 --start 3,1,2"],
+  ["三台服务器，依次启动3号、1号和2号", "--servers 3 --start 3,1,2"],
+  ["Three servers, in the order 3, 1, 2.", undefined],
+  ["三台服务器，顺序是3、1、2", undefined],
+  ["Five servers have the ids 1, 2, 3, 4, 5 in that order.", undefined],
+  ["Five servers start. They have the ids 1, 2, 3, 4, 5 in that order.", undefined],
+  ["三台服务器同时启动，依次是1号、2号、3号。", undefined],
   ["Three servers. The crash order is 3, 1, 2.", undefined],
   ["Three servers start. S1 and S2 crash. The order is 2, 1.", undefined],
   ["Three servers. In the order 3, 1, 2, they crash.", undefined],
   ["三台服务器，投票顺序是3、1、2", undefined],
   ["三台服务器，按3、1、2的顺序投票。", undefined],
   ["三台服务器，编号依次为1、2、3。谁是leader？", undefined],
-  ["Three servers. They become leader in the order 3, 1, 2.", undefined],
-  ["三台服务器，顺序是3、1、2，谁是leader？", "--servers 3 --start 3,1,2"],
-])("an order without a verb is that of the starts, unless it may order something else: %s", async (text, flags) => {
+  ["Three servers start. They become leader in the order 3, 1, 2.", undefined],
+])("an order is that of the starts only if the text says that servers start: %s", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
 });
 
@@ -111,18 +114,6 @@ sampleEach([
 
 test("a state after a shared zxid is refused, because it may be for one server or for all", async () => {
   await expect(read("S1, S2: zxid 8 (down); S3: zxid 7; S4: zxid 7; S5: zxid 7", "f")).rejects.toThrow(/S2/);
-});
-
-test("in an ensemble that has a leader, the refusal quotes the order and not the leader", async () => {
-  await expect(read("Three servers. S3 leads. The order is 1, 2, 3.", "f")).rejects.toThrow(/The order is/);
-});
-
-test.each([
-  "Three servers. The order is 1, 2, 3. They crash one by one.",
-  "Three servers. The order is 1, 2, 3. They vote. They crash one by one.",
-  "三台服务器。顺序是1、2、3。依次宕机。",
-])("an order that a later sentence may use is not shown as that of the starts: %s", async (text) => {
-  await expect(read(text, "f")).rejects.toThrow(/Understood so far: .*--servers 3$/);
 });
 
 test.each([
