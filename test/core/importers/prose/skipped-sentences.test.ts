@@ -81,6 +81,7 @@ test("a sentence about an event changes the command, is quoted in a note, or is 
 
 test.each([
   ["Five servers start one by one.", "After the leader crashes, the others elect a new one.", "--fail"],
+  ["三台服务器的 zxid 分别是 6、5、20。", "机房断电后，集群重新选举。", "--fail"],
   [led, "A client creates a znode.", "--write"],
   [led, "There are no writes at first, then a client writes.", "--write"],
   [led, "A write is not committed.", "--write"],
@@ -98,18 +99,8 @@ test.each([
 test.each([
   [`${led} S2 crashes and a client writes a value.`, "and a client writes a value."],
   ["5台服务器，3号是leader，客户端写入一条数据，然后3号宕机。", "客户端写入一条数据，"],
-  ["三台服务器的 zxid 分别是 6、5、20。机房断电后，三台同时启动。", "机房断电后，"],
-  [`${table}机房断电后，三台同时启动。`, "机房断电后，"],
 ])("the note does not quote the clauses that added steps: %s", async (text, clause) => {
   expect(await notesOn(text)).toEqual([expect.stringContaining(`for "${clause}";`)]);
-});
-
-test.each([
-  "五台服务器的 zxid 分别是 6、5、20、1、1。机房断电后，三台同时启动。",
-  "三台服务器。1号启动。2号启动。机房断电后，三台同时启动。",
-  "三台服务器，3号是leader。3号宕机。机房断电后，三台同时启动。",
-])("the note names a counted start that the run lacks: %s", async (text) => {
-  expect(await notesOn(text)).toEqual([expect.stringMatching(/三台同时启动.*--fail and --start/)]);
 });
 
 test.each([

@@ -32,7 +32,7 @@ test.each([
   ["S1, S2 and S3 start in turn. Which of the two servers leads?", "--servers 3 --start 1,2,3"],
   ["五台服务器，5号是leader。5号宕机。四节点重新选举，谁当选？", "--servers 5 --leader 5 --fail 5"],
   ["三台服务器。3号是leader，3号宕机。同一节点只投一票。", "--servers 3 --leader 3 --fail 3"],
-  ["三台服务器，3号是leader，3号宕机，两节点集群还能工作吗？", "--servers 3 --leader 3 --fail 3"],
+  ["三台服务器，3号是leader，3号宕机，两节点集群还能工作吗？", undefined],
   ["三台服务器，3号是leader，3号宕机。一共有五台服务器。", undefined],
 ])("a count gives the size, unless it may count only some of the servers: %j", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);

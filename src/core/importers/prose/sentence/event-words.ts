@@ -9,8 +9,6 @@ export interface EventWord {
   /** The flag for such an event. */
   readonly flag: StepFlag["flag"];
   readonly at: number;
-  /** False for nouns, and for the words for writes and added servers, which are too loose to refuse a text. */
-  readonly isVerb?: boolean;
   /** As in "after the crash", which may refer to an event in another sentence. */
   readonly isNoun?: boolean;
   /** As in "start all servers", which needs no step unless the text starts only some. */
@@ -53,9 +51,7 @@ export function findEventWords(text: string, state: ParserState): EventWord[] {
   const known = state.words.flatMap(({ kind, text: word, at }, index): EventWord[] => {
     const flag = flagsByKind[kind];
     if (!flag || word === "without" || isNegated(state.words, index)) return [];
-    return flag === "start"
-      ? describeStart(state, index, at)
-      : [{ flag, at, isNoun: kind === "failure", isVerb: kind !== "failure" }];
+    return flag === "start" ? describeStart(state, index, at) : [{ flag, at, isNoun: kind === "failure" }];
   });
   return [...known, ...findUnreadEvents(text)].sort((a, b) => a.at - b.at);
 }
@@ -98,5 +94,5 @@ function describeStart({ words, consumed, actions }: ParserState, index: number,
   const isAboutElection =
     words[index]?.text === "startup" || clause.words.some((word) => hasKind(word, ["talk", "elected"]));
   if (isDefault && isAboutElection) return [];
-  return [{ flag: "start", at, isVerb: true, isAboutAll: object?.kind === "all", isBare, isDefault }];
+  return [{ flag: "start", at, isAboutAll: object?.kind === "all", isBare, isDefault }];
 }
