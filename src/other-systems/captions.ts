@@ -1,18 +1,13 @@
 import { firstTimeTest } from "../core/lists.ts";
 import type { Language } from "../core/messages/languages.ts";
 import { electionTableMessagesOf } from "../core/messages/translations.ts";
-import { splitIntoCaptions } from "../core/render/animation.ts";
 import type { ElectionTableRow } from "../core/render/election-table/table.ts";
-import { widthOf } from "../core/render/text-width.ts";
 import { sanitize } from "../core/text/strip-control-characters.ts";
 import type { Topic } from "./caption-topics.ts";
 import type { Fact, ProtocolModule, ShortFactMessages } from "./presenter.ts";
 import { captionMessagesOf } from "./translations.ts";
 
-/** Two topics share a caption only if it fits about one line of a laptop's screen. */
-const maxSharedWidth = 80;
-
-/** `topics` has one list for each row. Each row gets at least one caption. */
+/** `topics` has one list for each row. A row gets a caption for each topic, and at least one. */
 export function renderCaptions(
   rows: readonly ElectionTableRow[],
   topics: readonly (readonly Topic[])[],
@@ -20,7 +15,7 @@ export function renderCaptions(
   language: Language,
 ): string[][] {
   const messages = captionMessagesOf(language);
-  const { ends, sentences } = electionTableMessagesOf(language);
+  const { ends } = electionTableMessagesOf(language);
   const office = presenter.leaderTitle(language);
   const factMessages: ShortFactMessages<Fact> = {
     ...presenter.messages(language),
@@ -56,27 +51,6 @@ export function renderCaptions(
     if (texts.length === 0) {
       texts.push(row.hasQuorum === undefined ? ends(row.label) : messages.attempt(office, row.hasQuorum));
     }
-    return joinShort(
-      texts.flatMap((text) => splitAtFullStops(sanitize(text), sentences)),
-      sentences,
-      maxSharedWidth,
-    );
+    return texts.map(sanitize);
   });
-}
-
-type Join = (texts: readonly string[]) => string;
-
-/** Splits within a sentence only if that sentence alone is too long for a caption. */
-function splitAtFullStops(text: string, join: Join): string[] {
-  return joinShort(text.split(/(?<=\.) |(?<=。)/u).flatMap(splitIntoCaptions), join);
-}
-
-function joinShort(texts: readonly string[], join: Join, maxWidth = Number.POSITIVE_INFINITY): string[] {
-  const captions: string[] = [];
-  for (const text of texts) {
-    const joined = join([...captions.slice(-1), text]);
-    if (widthOf(joined) <= maxWidth && splitIntoCaptions(joined).length === 1) captions.splice(-1, 1, joined);
-    else captions.push(text);
-  }
-  return captions;
 }

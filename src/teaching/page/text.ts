@@ -7,3 +7,21 @@ export function keepVotesWhole(text: string): string {
 export function fillIn(message: string, values: Readonly<Record<string, number | string>>): string {
   return message.replace(/\{(\w+)\}/g, (_, name) => String(values[name]));
 }
+
+const maxHeadline = { words: 25, characters: 40 };
+
+/** Divides a long caption into a headline and the rest. It divides only at punctuation, so a headline can be longer. */
+export function splitCaption(caption: string): { readonly headline: string; readonly rest: string } {
+  const [first = "", ...later] = caption.split(/(?<=[.;:?!] |[。；：？！])/u);
+  let headline = first;
+  for (const part of later) {
+    if (!isShort(headline + part)) break;
+    headline += part;
+  }
+  return { headline: headline.trim(), rest: caption.slice(headline.length) };
+}
+
+function isShort(text: string): boolean {
+  const characters = text.match(/\p{Script=Han}/gu)?.length ?? 0;
+  return characters <= maxHeadline.characters && text.trim().split(/\s+/).length <= maxHeadline.words;
+}

@@ -1,4 +1,4 @@
-import { type Animation, type Scene, splitIntoCaptions } from "../../render/animation.ts";
+import type { Animation, Scene } from "../../render/animation.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import { labelWithCount, sidsOfColumns } from "../../render/election-table/table.ts";
 import { parseStep } from "../../trace/parse-step.ts";
@@ -40,13 +40,11 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
       presence: sids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off"),
       moment: { steps: segment?.number ?? 0 },
     };
-    const story = segment
-      ? messages.sentences(describeStepResult(segment, view, outcome, wording).map(resizeMessages.sentence))
-      : "";
+    const story = segment ? describeStepResult(segment, view, outcome, wording) : [];
     const label = segment?.step ? describeStep(segment.step.action, options) : tableRow.label;
     const plain = [
       { ...scene, caption: resizeMessages.sentence(labelWithCount({ ...tableRow, label })), begins: label },
-      ...splitIntoCaptions(story).map((caption) => ({ ...scene, caption })),
+      ...story.map((text) => ({ ...scene, caption: resizeMessages.sentence(text) })),
     ];
     if (!narrator) return plain;
     // A write or a wipe is drawn at once. Synchronization comes after the election that the story tells.
@@ -58,7 +56,7 @@ export function buildResizeAnimation(view: ZooKeeperView, options: Options): Ani
   const headline = describeOutcome(outcome, options);
   const end: Scene = scenes.at(-1) ?? { caption: "", cells: [], rowCount };
   const last = narrator?.withStrips(end) ?? end;
-  const notes = [resizeMessages.sentence(headline), ...explainOutcome(outcome, options)].flatMap(splitIntoCaptions);
+  const notes = [resizeMessages.sentence(headline), ...explainOutcome(outcome, options)];
   return {
     subject: title,
     title: messages.headline(title, headline).text,
