@@ -55,7 +55,9 @@ export const messages = {
   // The quiz.
   ask: "Quiz me",
   askVote: "The vote of {name} is {own}, and it receives the vote {vote}. What is its vote now?",
-  askLeader: "Who will be the leader?",
+  askNewerElection:
+    "{name} began with the vote {initialVote}, and its vote is {own}. It receives {vote} from a newer election. What is its vote now?",
+  askLeader: "A quorum has the vote {vote}. Who will be the leader?",
   right: "Right.",
   wrong: "Wrong.",
   rightAnswer: "Right answer",

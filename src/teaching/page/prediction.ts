@@ -1,5 +1,6 @@
 import type { Animation, Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
+import { fillIn } from "./text.ts";
 
 export interface Question {
   readonly text: string;
@@ -20,18 +21,21 @@ export function createSceneQuestion(
   if (column === undefined) return undefined;
   const name = animation.columns[column];
   if (!next?.focus || name === undefined) return undefined;
-  const { kind, vote } = next.focus;
+  const { kind, vote, initialVote } = next.focus;
   if (kind === "counted") {
     const voters = animation.columns.filter((_, other) => next.cells[other]?.text === next.cells[column]?.text);
     const choices = [...voters.filter((other) => other !== name).slice(0, maxChoices - 1), name];
     return voters.length > 1
-      ? { text: messages.askLeader, choices: voters.filter((one) => choices.includes(one)), answer: name }
+      ? { text: fillIn(messages.askLeader, { vote }), choices: voters.filter((one) => choices.includes(one)), answer: name }
       : undefined;
   }
   const own = scene.cells[column]?.text;
   const answer = next.cells[column]?.text;
   if (own === undefined || answer === undefined) return undefined;
-  const choices = [...new Set([own, vote, answer])].sort();
-  const text = messages.askVote.replace("{name}", name).replace("{own}", own).replace("{vote}", vote);
+  const choices = [...new Set([own, vote, initialVote ?? own])].sort();
+  const text =
+    initialVote === undefined
+      ? fillIn(messages.askVote, { name, own, vote })
+      : fillIn(messages.askNewerElection, { name, own, vote, initialVote });
   return choices.length > 1 ? { text, choices, answer } : undefined;
 }

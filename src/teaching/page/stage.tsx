@@ -12,7 +12,7 @@ import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { LessonText } from "./lesson.tsx";
 import { createSceneQuestion, type Question } from "./prediction.ts";
 import { ServerDetails } from "./server-details.tsx";
-import { splitCaption } from "./text.ts";
+import { keepVotesWhole, splitCaption } from "./text.ts";
 
 export interface StageProps {
   readonly animation: Animation;
@@ -294,7 +294,7 @@ function Narration({ caption, detail, question, prediction, messages, onAnswer }
   const given = question ? undefined : prediction?.given;
   // After the answer, the caption needs the room of the other choices.
   const choices = asked?.choices.filter((choice) => question || choice === given || choice === asked.answer) ?? [];
-  const { headline, rest } = question ? { headline: question.text, rest: "" } : splitCaption(caption);
+  const { headline, rest } = question ? { headline: keepVotesWhole(question.text), rest: "" } : splitCaption(caption);
   return (
     <div class="narration">
       <p class="caption" aria-live="polite" tabIndex={-1} ref={text}>

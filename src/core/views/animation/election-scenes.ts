@@ -1,6 +1,6 @@
 import { findWait } from "../../explain/short/how-elected.ts";
 import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
-import type { ComparedField, KnownVote } from "../../render/animation.ts";
+import type { ComparedField, Focus, KnownVote } from "../../render/animation.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
@@ -144,21 +144,37 @@ function buildVoteChangeScenes(row: Row, above: Row, rowIndex: number, context: 
     const rule = decidingRuleOf(change);
     const compared = rule === "restart" ? undefined : compareFields(pickClosestChange(group), context);
     const known = findCountedVotes(row, cellStates, context);
+    const focus = findFocus(group, row, context);
     const rowCount = at === groups.length - 1 ? rowIndex + 1 : rowIndex;
     return {
       ...buildScene({ cellStates, moment: row.moment }, rowCount, context, new Set(sids)),
       statement: { kind: "taken", sids, vote, rule, events: sortUnique(group.map(({ line }) => line)) },
-      focus: {
-        kind: "taken",
-        columns: columnsOf(row, sids),
-        vote: formatElectionTableVote(vote, context.wording.notation),
-      },
+      ...(focus && { focus }),
       flights: new FlightFinder(row, context).changedVotes(group),
       source: rule === "restart" ? sceneSourceCode.newerElection : sceneSourceCode.taken,
       ...(compared && { compared }),
       ...(known && { known }),
     };
   });
+}
+
+/** The notification that caused a change. Undefined if that alone does not explain the change from the row above. */
+function findFocus(group: readonly [VoteChange, ...VoteChange[]], row: Row, context: SceneContext): Focus | undefined {
+  const { view, wording } = context;
+  const [{ sid, was, vote }] = group;
+  const cast = findFirstCast(sid, row.moment, view);
+  if (!cast || !row.election || cast.event.by === "initial") return undefined;
+  const untilCast = { from: row.election.from, to: cast.index };
+  const cause = view.ofType("receive", untilCast).findLast(({ event }) => event.sid === sid)?.event;
+  if (!cause) return undefined;
+
+  const format = (one: Vote) => formatElectionTableVote(one, wording.notation);
+  const focus: Focus = { kind: "received", columns: columnsOf(row, sidsOf(group)), vote: format(cause.vote) };
+  const isAdopted = sameVote(cause.vote, vote);
+  if (isAdopted && isBetterVote(vote, was)) return focus;
+  if (cause.by !== "electionEpoch") return undefined;
+  const initial = view.ofType("vote", untilCast).findLast(({ event }) => event.sid === sid && event.by === "initial");
+  return initial && { ...focus, initialVote: format(initial.event.vote) };
 }
 
 /** The change from the best previous vote, so that the animation shows the narrowest win. */
@@ -192,7 +208,7 @@ function buildRejectedVoteScene(row: Row, above: Row, rowIndex: number, context:
       ...buildScene(above, rowIndex, context),
       statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
       focus: {
-        kind: "refused",
+        kind: "received",
         columns: columnsOf(row, sids),
         vote: formatElectionTableVote(loss.was, wording.notation),
       },
