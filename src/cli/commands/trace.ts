@@ -13,6 +13,7 @@ import {
   traceElections,
 } from "../../real-ensembles/replay/elections.ts";
 import type { ElectionFilter } from "../../real-ensembles/replay/select-elections.ts";
+import type { ElectionCount } from "../../teaching/html-export/page-data.ts";
 import { ClosedPipeError } from "../../wiring/io.ts";
 import { mountLogArchives, openLogFiles } from "../../wiring/logs/open-log-files.ts";
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
@@ -135,12 +136,18 @@ async function printElectionTrace(
   const { step, ...withoutStep } = options;
   const showsMessages = options.messages || options.rounds || options.server || options.phases;
   const shownOptions = showsMessages ? withoutStep : options;
-  const printer = await createTracePrinter(await loadProtocol(), shownOptions, output, context);
+  let count: ElectionCount | undefined;
+  const printer = await createTracePrinter(await loadProtocol(), shownOptions, output, context, () => ({
+    elections: count,
+  }));
   const { shown, elections, divergences, outdated } = await traceElections(
     logs,
     options.all ? "all" : wanted,
     printWhileRead(printer, output),
-    (found, all) => checkElectionsFound(found, all, selection, "--"),
+    (found, total) => {
+      checkElectionsFound(found, total, selection, "--");
+      count = { shown: found, total };
+    },
     // Other formats are not usable until the trace is complete.
     options.format === "ndjson" ? () => output.flush() : undefined,
   );

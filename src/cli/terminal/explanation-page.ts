@@ -2,6 +2,7 @@ import { languages } from "../../core/messages/languages.ts";
 import { plainStyle } from "../../core/render/style.ts";
 import type { ExplainOptions } from "../../wiring/explain.ts";
 import { type ExplainResult, explain, type Source } from "../../wiring/explain.ts";
+import type { ResolvedSource } from "../../wiring/open-source.ts";
 import { loadProtocol } from "../../wiring/protocols/load-protocol.ts";
 import { collectTrace } from "../../wiring/simulate.ts";
 import type { CommandContext } from "../context.ts";
@@ -16,7 +17,7 @@ const unlimitedWidth = 10_000;
 
 /** The page animates the election, and shows the explanation below it in every language. */
 export async function renderExplanationPage(
-  source: Source,
+  { source, elections }: ResolvedSource,
   options: Omit<ExplainOptions, "format">,
   tools: Omit<Tools, "style">,
   context: CommandContext,
@@ -43,7 +44,10 @@ export async function renderExplanationPage(
     showsOtherLeader ||= own.showsOtherLeader === true;
   }
   let text = "";
-  const printer = await createPagePrinter(protocolService, { write: (html) => (text += html) }, context, { why });
+  const printer = await createPagePrinter(protocolService, { write: (html) => (text += html) }, context, () => ({
+    why,
+    elections,
+  }));
   for (const { line } of numberedLines) printer.line(line);
   return { text, met, showsOtherLeader };
 }

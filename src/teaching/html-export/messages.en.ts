@@ -5,6 +5,7 @@ export const messages = {
   pageTitle: "ZooKeeper leader election",
   /** The heading before the result, if a run has no title and none can be derived. */
   untitled: "Leader election",
+  someElections: "Only {shown} of the {total} elections in the logs",
 
   // Moving through the animation.
   back: "Back",

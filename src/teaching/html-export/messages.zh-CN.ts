@@ -5,6 +5,7 @@ export const messages: PageMessages = {
   language: "语言",
   pageTitle: "ZooKeeper Leader 选举",
   untitled: "Leader 选举",
+  someElections: "日志中共有 {total} 次选举，本页只显示 {shown} 次",
 
   back: "上一步",
   next: "下一步",

@@ -12,7 +12,7 @@ import { pageMessagesOf } from "./translations.ts";
 export type PageRenderer = (
   animations: Animations,
   language: Language,
-  more?: Pick<PageData, "description" | "scenarios" | "topics" | "why" | "lessons" | "first">,
+  more?: Pick<PageData, "description" | "scenarios" | "topics" | "why" | "elections" | "lessons" | "first">,
 ) => string;
 
 export async function loadPageRenderer(): Promise<PageRenderer> {

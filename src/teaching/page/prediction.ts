@@ -26,7 +26,11 @@ export function createSceneQuestion(
     const voters = animation.columns.filter((_, other) => next.cells[other]?.text === next.cells[column]?.text);
     const choices = [...voters.filter((other) => other !== name).slice(0, maxChoices - 1), name];
     return voters.length > 1
-      ? { text: fillIn(messages.askLeader, { vote }), choices: voters.filter((one) => choices.includes(one)), answer: name }
+      ? {
+          text: fillIn(messages.askLeader, { vote }),
+          choices: voters.filter((one) => choices.includes(one)),
+          answer: name,
+        }
       : undefined;
   }
   const own = scene.cells[column]?.text;

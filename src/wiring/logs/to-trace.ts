@@ -5,6 +5,7 @@ import type { LogSource } from "../../real-ensembles/logs/read/read-log.ts";
 import type { LogRecord } from "../../real-ensembles/logs/records.ts";
 import { headLength, isLogName } from "../../real-ensembles/recognize-files.ts";
 import { checkElectionsFound, createElectionFilter, traceElections } from "../../real-ensembles/replay/elections.ts";
+import type { ElectionCount } from "../../teaching/html-export/page-data.ts";
 import type { Source } from "../explain.ts";
 import type { LogContext } from "../input/caller.ts";
 import { startsLikeTrace } from "../input/open-trace.ts";
@@ -53,7 +54,7 @@ export async function openLogsAsSource(
   election: number | undefined,
   context: LogContext,
   firstLogChunks?: LogSource["chunks"],
-): Promise<{ readonly source: Source } | NoElection> {
+): Promise<{ readonly source: Source; readonly elections: ElectionCount } | NoElection> {
   const listener = context.createLogListener();
   const { logs } = await openLogFiles(names, { command: "explain", firstLogChunks }, context, listener);
   if (logs.standaloneRecords.length > 0 || logs.logged.size === 0) return { standalone: logs.standaloneRecords };
@@ -68,7 +69,10 @@ export async function openLogsAsSource(
   if (election === undefined && shown < elections) listener.notify({ kind: "last-election-only", elections });
   if (outdated) listener.notify({ kind: "outdated-leader", ...outdated });
   const name = names.join(" ");
-  return { source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines) } };
+  return {
+    source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines) },
+    elections: { shown, total: elections },
+  };
 }
 
 async function* numberLines(lines: readonly AnyLine[]) {

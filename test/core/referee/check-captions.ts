@@ -50,12 +50,25 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
       const participants = raw.header.cluster.servers.filter(
         ({ sid, role }) => role === "participant" && isLooking(sid),
       );
+      const endOfStep = raw.all("step").find((step) => step.line > line)?.line ?? lines.length;
       return {
         "exactly these are LOOKING": haveSameServers(statement.sids, participants),
         "the count is right": isCountTrue(statement.support, statement.sids, line, raw),
         "it knows whether there is a leader": statement.hasLeader === raw.leadingAt(line).length > 0,
+        "no voter collects more votes than stated": raw
+          .all("tally")
+          .filter((tally) => tally.line > line && tally.line < endOfStep && statement.sids.includes(tally.sid))
+          .every(
+            ({ supporters }) => supporters.filter((sid) => statement.sids.includes(sid)).length <= statement.mostHeard,
+          ),
       };
     }
+    case "states":
+      return {
+        "each server is in its state": statement.groups.every(({ state, sids }) =>
+          sids.every((sid) => state === "silent" || raw.stateAt(sid, line) === (/^[A-Z]/.test(state) ? state : "DOWN")),
+        ),
+      };
     case "lost-roles":
       return {
         "each had a role, and is now LOOKING": statement.sids.every((sid) => {

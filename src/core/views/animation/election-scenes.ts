@@ -1,6 +1,8 @@
 import { findWait } from "../../explain/short/how-elected.ts";
 import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
 import type { ComparedField, Focus, KnownVote } from "../../render/animation.ts";
+import { isLinked } from "../../render/election-table/network-faults.ts";
+import type { NetworkState } from "../../render/election-table/table.ts";
 import { timelineOf } from "../../timeline/timeline.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../trace/cluster/compare-votes.ts";
 import { supportOf } from "../../trace/cluster/quorum.ts";
@@ -13,6 +15,7 @@ import type { Row, RowCause, VoteChange } from "../election-table/rows/row.ts";
 import { formatComparison, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
 import { isRestartedWait } from "../timing.ts";
 import { FlightFinder } from "./flights.ts";
+import { describeNewStates } from "./logged-states.ts";
 import { buildLabelScene, buildScene, buildTallies, type PlannedScene, type SceneContext } from "./scene.ts";
 
 /** From FastLeaderElection.lookForLeader in release 3.8.0. */
@@ -55,7 +58,7 @@ function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, 
       ? [cast]
       : [];
   });
-  const plain = buildLabelScene(row, rowIndex, context);
+  const plain = { ...buildLabelScene(row, rowIndex, context), ...describeNewStates(row, above, view) };
   const finder = new FlightFinder(row, context);
   const dropped = finder.droppedVotes(plain.network);
   const sent = finder.firstVotes(casts, plain.network);
@@ -68,11 +71,6 @@ function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, 
   }
   const before = new Map<number, CellState>(cellStates);
   for (const { event, line } of casts) before.set(event.sid, { kind: "looking", line: line - 1 });
-  const support = supportOf(view.clusterAt(moment), voters);
-  const hasLeader = view.leadersAt(moment).length > 0;
-  const looking = { kind: "looking", sids: voters, support, hasLeader, events: [view.lineBefore(moment)] } as const;
-  // Real logs may miss some servers, and the number of voters says little with weights or groups.
-  const showsLookingCount = support.unit === "votes" && view.trace.header.source === "simulation";
   const own = buildScene(row, rowIndex + 1, context);
   const votes = { sids: sidsOf(casts.map(({ event }) => event)), events: sortUnique(casts.map(({ line }) => line)) };
   const repeats = casts.flatMap(({ event: first }) => {
@@ -86,7 +84,7 @@ function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, 
       network: plain.network,
       flights: dropped,
       ...describeLostRoles(lostLeads),
-      ...(showsLookingCount && { statement: looking }),
+      ...describeLooking(voters, row, plain.network, view),
     },
     { ...own, statement: { kind: "own-votes", ...votes }, source: sceneSourceCode.looking },
     {
@@ -96,6 +94,23 @@ function buildOpeningScenes(row: Row, above: Row | undefined, rowIndex: number, 
       source: sceneSourceCode.sent,
     },
   ];
+}
+
+function describeLooking(
+  sids: readonly number[],
+  row: Row,
+  network: NetworkState | undefined,
+  view: ZooKeeperView,
+): Pick<PlannedScene, "statement"> {
+  const { moment } = row;
+  const support = supportOf(view.clusterAt(moment), sids);
+  // Real logs may miss some servers, and the number of voters says little with weights or groups.
+  if (view.trace.header.source === "log" || support.unit !== "votes") return {};
+  const hasLeader = view.leadersAt(moment).length > 0;
+  const columns = columnsOf(row, sids);
+  const countHeardBy = (to: number) => columns.filter((from) => isLinked(network, from, to)).length;
+  const mostHeard = network ? Math.max(...columns.map(countHeardBy)) : sids.length;
+  return { statement: { kind: "looking", sids, support, hasLeader, mostHeard, events: [view.lineBefore(moment)] } };
 }
 
 /** When the server first cast the vote that it holds. It casts the same vote again if it joins a newer election. */

@@ -3,8 +3,13 @@ import type { VoteRule } from "../../explain/short/statements.ts";
 import type { WriteList } from "../../messages/election-table.en.ts";
 import { duration, nameWrites, plural, pluralForm, servers } from "../../messages/grammar.en.ts";
 import { isQuorum, type ShownSupport, type Support } from "../../trace/cluster/quorum.ts";
-import type { Vote } from "../../trace/format/events.ts";
+import type { PeerState, Vote } from "../../trace/format/events.ts";
 import { formatCandidate, supportText, type VoteText } from "../votes.en.ts";
+
+export interface StateGroup {
+  readonly state: PeerState | "stopped" | "down" | "paused" | "silent";
+  readonly sids: readonly number[];
+}
 
 /** What a caption says, before it is worded. */
 type CaptionContent =
@@ -23,7 +28,11 @@ type CaptionContent =
       readonly sids: readonly number[];
       readonly support: Support;
       readonly hasLeader: boolean;
+      /** The most of these voters whose messages reach one of them, including its own. */
+      readonly mostHeard: number;
     }
+  /** Real logs have no steps, so a caption tells which servers are in a new state. */
+  | { readonly kind: "states"; readonly groups: readonly StateGroup[] }
   | { readonly kind: "own-votes" | "lost-roles"; readonly sids: readonly number[] }
   /** The servers in `behind` then join a newer election, and still vote for themselves. */
   | { readonly kind: "sent"; readonly sids: readonly number[]; readonly behind: readonly number[] }
@@ -69,12 +78,15 @@ export const messages = {
       behind.length > 0 ? ` ${withVerb(behind, "lacks", "lack")} the leader's last write (zxid ${zxid}).` : "";
     return `S${leader} leads.${lack}${ahead.length > 0 ? ` ${withVerb(ahead, "has", "have")} later writes.` : ""}`;
   },
-  looking({ sids, support, hasLeader }: Content<"looking">): string {
+  looking({ sids, support, hasLeader, mostHeard }: Content<"looking">): string {
     const looking = `${plural(sids.length, "voter is", "voters are")} LOOKING`;
     const { need } = support;
-    if (isQuorum(support)) return `${looking}. A quorum is ${plural(need, "vote")}.`;
-    return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
+    if (!isQuorum(support))
+      return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
+    if (mostHeard === sids.length) return `${looking}. A quorum is ${plural(need, "vote")}.`;
+    return `${looking}, but none can collect more than ${plural(mostHeard, "vote")}. A quorum is ${need}.`;
   },
+  state: ({ sids, state }: StateGroup) => `${withVerb(sids, "is", "are")} ${state}.`,
   ownVotes: (sids: readonly number[]) => `First, ${withVerb(sids, "votes for itself", "vote for themselves")}.`,
   lostRoles: (sids: readonly number[]) => `${withVerb(sids, "gives up, and becomes", "give up, and become")} LOOKING.`,
   sent({ sids, behind }: Content<"sent">): string {

@@ -9,11 +9,21 @@ export const messages: AnimationMessages = {
     const lack = behind.length > 0 ? `${servers(behind)} 缺少 ${nameWrites(zxid)}。` : "";
     return `S${leader} 是 Leader。${lack}${ahead.length > 0 ? `${servers(ahead)} 有更新的写入。` : ""}`;
   },
-  looking({ sids, support, hasLeader }) {
+  looking({ sids, support, hasLeader, mostHeard }) {
     const looking = `${sids.length} 台处于 LOOKING`;
     const { need } = support;
-    if (isQuorum(support)) return `${looking}，过半需要 ${need} 票。`;
-    return hasLeader ? `${looking}。` : `${looking}，票数不够：过半需要 ${need} 票。`;
+    if (!isQuorum(support)) return hasLeader ? `${looking}。` : `${looking}，票数不够：过半需要 ${need} 票。`;
+    if (mostHeard === sids.length) return `${looking}，过半需要 ${need} 票。`;
+    return `${looking}，但每台最多只能得到 ${mostHeard} 票，过半需要 ${need} 票。`;
+  },
+  state({ sids, state }) {
+    const inactive: Partial<Record<typeof state, string>> = {
+      stopped: "已停止",
+      down: "宕机",
+      paused: "暂停",
+      silent: "无响应",
+    };
+    return `${servers(sids)} ${inactive[state] ?? `处于 ${state}`}。`;
   },
   ownVotes: (sids) => `${servers(sids)} ${sids.length === 1 ? "" : "各自"}先投自己。`,
   lostRoles: (sids) => `${servers(sids)} 放弃原来的角色，进入 LOOKING。`,

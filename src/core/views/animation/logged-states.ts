@@ -1,0 +1,46 @@
+/** In real logs, the label of a row can be just a time. Its caption then says what has happened to the servers. */
+import { groupBy, sidsOf } from "../../lists.ts";
+import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { type CellState, isSameCellState } from "../election-table/rows/cells.ts";
+import type { Row, RowCause } from "../election-table/rows/row.ts";
+import type { StateGroup } from "./messages.en.ts";
+import type { PlannedScene } from "./scene.ts";
+
+const states: Readonly<Record<CellState["kind"], StateGroup["state"] | undefined>> = {
+  vote: "LOOKING",
+  looking: "LOOKING",
+  follows: "FOLLOWING",
+  observes: "OBSERVING",
+  leads: "LEADING",
+  elected: "LEADING",
+  stopped: "stopped",
+  down: "down",
+  paused: "paused",
+  silent: "silent",
+  off: undefined,
+  unknown: undefined,
+};
+
+export function describeNewStates(
+  row: Row,
+  above: Row | undefined,
+  view: ZooKeeperView,
+): Pick<PlannedScene, "statement"> {
+  const { cause, cellStates, moment } = row;
+  if (view.trace.header.source !== "log" || labelTellsChange(cause)) return {};
+  const beginsElection = cause.kind === "looking" ? sidsOf(cause.events) : [];
+  const changes = [...cellStates].flatMap(([sid, cell]) => {
+    const state = states[cell.kind];
+    const isNew = beginsElection.includes(sid) || !isSameCellState(above?.cellStates.get(sid), cell);
+    return state && isNew ? [{ sid, state }] : [];
+  });
+  if (changes.length === 0) return {};
+  const groups = groupBy(changes, ({ state }) => state).map((same) => ({ state: same[0].state, sids: sidsOf(same) }));
+  return { statement: { kind: "states", groups, events: [view.lineBefore(moment)] } };
+}
+
+function labelTellsChange(cause: RowCause): boolean {
+  if (cause.kind === "looking") return cause.wins !== undefined || cause.joins.length > 0;
+  if (cause.kind === "states") return cause.down.length > 0;
+  return cause.kind !== "first";
+}
