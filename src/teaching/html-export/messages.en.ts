@@ -110,6 +110,8 @@ export const messages = {
   finishedLessons: "You have finished {finished} of {count} lessons. Only this browser stores your progress.",
   newMaterial: "new material",
   forget: "Forget my progress",
+  askForget: "Delete all your scores and answers? You cannot undo this.",
+  confirmForget: "Delete",
 
   // A lesson.
   lessonParts: "Screens of this lesson",

@@ -7,7 +7,7 @@ import { splitAtCommands } from "../paragraph.ts";
 import { Answers, Verdict } from "./answers.tsx";
 import { ClosingPicture, Figure } from "./figure.tsx";
 import { useKeys, useViewStart } from "./hooks.ts";
-import { saveScore } from "./progress.ts";
+import { saveAnswers, saveScore } from "./progress.ts";
 import { fillIn, keepVotesWhole } from "./text.ts";
 
 interface Props {
@@ -94,6 +94,7 @@ export function Questions({ lesson: { id, questions, more }, given, next, messag
   const answer = (choice: number, isRight: boolean) => {
     on.onGiven([...given, choice]);
     if (isLast) saveScore(id, { right: right + Number(isRight), of: count });
+    else saveAnswers(id, [...given, choice]);
   };
   const startAgain = () => {
     on.onGiven([]);

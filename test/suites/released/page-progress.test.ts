@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { loadScores, saveScore } from "../../../src/teaching/page/progress.ts";
+import { loadProgress, saveScore } from "../../../src/teaching/page/progress.ts";
 
 const key = "zk-elect:progress:1";
 
@@ -18,7 +18,7 @@ test("the page reads the progress that a browser has stored, and adds to it in t
   const items = JSON.parse(readFileSync(join(import.meta.dirname, "frozen/page-progress.json"), "utf8"));
   const stored = { majority: { right: 2, of: 3 }, vote: { right: 2, of: 2 } };
   useStorage(items);
-  expect(loadScores()).toEqual(stored);
+  expect(loadProgress().done).toEqual(stored);
   saveScore("rounds", { right: 0, of: 3 });
   expect(JSON.parse(items[key])).toMatchObject({ done: { ...stored, rounds: { right: 0, of: 3 } } });
 });
@@ -35,5 +35,5 @@ test.each([
 ])("the page replaces the damaged progress %j", (text) => {
   useStorage({ [key]: text });
   saveScore("rounds", { right: 1, of: 3 });
-  expect(loadScores()).toEqual({ rounds: { right: 1, of: 3 } });
+  expect(loadProgress().done).toEqual({ rounds: { right: 1, of: 3 } });
 });
