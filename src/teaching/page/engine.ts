@@ -49,6 +49,9 @@ export interface Run {
 /** Returns undefined if the scenario is invalid. */
 export type Engine = (description: unknown, changes: readonly Change[], exercise?: PageExercise) => Run | undefined;
 
+/** Runs the scenario that the page shows, with these changes. */
+export type Runner = (changes: readonly Change[]) => Run | undefined;
+
 const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize, verdicts };
 const catalogues: Readonly<Record<string, typeof english>> = {
   "zh-CN": {

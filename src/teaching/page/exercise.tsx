@@ -4,9 +4,10 @@ import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageExercise } from "../html-export/page-data.ts";
 import { countSetupSteps } from "../learn/exercises/exercises.ts";
 import { ActionButton, type PendingSelection, PickingBar, toggleColumn } from "./action-bar.tsx";
-import { actionsFor, type Change, findSceneAfter, type InsertedStep } from "./changes.ts";
-import type { Run } from "./engine.ts";
+import { type Change, findSceneAfter } from "./changes.ts";
+import type { Run, Runner } from "./engine.ts";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
+import { createMoves } from "./moves.ts";
 import { Stage, type StageProps } from "./stage.tsx";
 import { fillIn, keepVotesWhole } from "./text.ts";
 
@@ -15,7 +16,7 @@ interface Props {
   readonly run: Run;
   readonly language: string;
   readonly stage: StageProps;
-  readonly runWith: (changes: readonly Change[]) => Run | undefined;
+  readonly runWith: Runner;
   readonly onRun: (run: Run, scene: number, plays: boolean) => void;
 }
 
@@ -140,29 +141,6 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
 }
 
 const emptySplit: PendingSelection = { kind: "split", columns: [] };
-
-/** Each move returns the run that it leads to. */
-function createMoves(exercise: PageExercise, run: Run, runWith: Props["runWith"], language: string) {
-  const keepSteps = (count: number) => runWith(run.changes.slice(0, count)) ?? run;
-  const addStep = (before: Run, kind: InsertedStep["kind"], sids: readonly number[]) => {
-    const steps = countSetupSteps(exercise) + before.changes.length;
-    return runWith([...before.changes, { kind, sids, at: { steps } }]) ?? before;
-  };
-  /** Crashes a running server, and starts any other. */
-  const switchServer = (before: Run, sids: readonly number[]) => {
-    const animation = before.animation(language);
-    const presence = animation.scenes.at(-1)?.presence?.[animation.sids.indexOf(sids[0] ?? null)];
-    const [kind] = presence ? actionsFor[presence] : [];
-    return kind ? addStep(before, kind, sids) : before;
-  };
-  const solve = () =>
-    exercise.solution.reduce((before, { flag, text }) => {
-      if (flag === "write") return addStep(before, "write", []);
-      const sids = text.replace(/\/.*/, "").split(",").map(Number);
-      return flag === "partition" ? addStep(before, "split", sids) : switchServer(before, sids);
-    }, keepSteps(0));
-  return { keepSteps, addStep, switchServer, solve };
-}
 
 function describeStep(change: Change, allSids: readonly (number | null)[], messages: PageMessages): string {
   if (change.kind === "zxid") throw new Error("an exercise cannot change a zxid");
