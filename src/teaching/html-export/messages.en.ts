@@ -84,6 +84,10 @@ export const messages = {
   initialZxid: "Initial zxid",
   runAgain: "Run again",
   badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
+  refusals: {
+    impossible: "That step is not possible at this moment.",
+    "too-long": "With that change, the run would be too long for the simulator.",
+  },
   skippedChanges: "Some changes to the scenario in this URL could not be applied and were skipped.",
 
   // Sharing.
@@ -141,7 +145,11 @@ export const messages = {
   yourTurn: "{standing} Take your next step.",
   hint: "Hint",
   showSolution: "Solution",
+  hideSolution: "My steps",
   oneSolution: "That is a solution.",
+  solutionIsFixed: "You cannot change the solution. Click “My steps” to try it yourself.",
+  alreadySolved: "You have solved this exercise. Click “Try again” to take other steps.",
+  earlierScene: "You clicked in an earlier scene, and {name} has changed since. Take your next step from here.",
   showResult: "Result",
   tryAgain: "Try again",
   skip: "Skip",

@@ -79,6 +79,10 @@ export const messages: PageMessages = {
   initialZxid: "初始 zxid",
   runAgain: "重新运行",
   badZxid: "这个场景不能以该 zxid 开始。请输入 9 或 1:9 这样的 zxid。",
+  refusals: {
+    impossible: "此刻无法执行这一步。",
+    "too-long": "这样改动之后，运行过程太长，超出了模拟器的上限。",
+  },
   skippedChanges: "链接中有无法执行的改动，已跳过。",
 
   share: "分享",
@@ -131,7 +135,11 @@ export const messages: PageMessages = {
   yourTurn: "{standing}请继续操作。",
   hint: "提示",
   showSolution: "答案",
+  hideSolution: "我的步骤",
   oneSolution: "这是一种解法。",
+  solutionIsFixed: "答案不能改动。点击“我的步骤”，自己动手试一试。",
+  alreadySolved: "这道题你已经解出。想换一种做法，请点击“重来”。",
+  earlierScene: "刚才显示的是较早的画面，{name} 的状态后来变了。请从这里继续操作。",
   showResult: "看结果",
   tryAgain: "重来",
   skip: "跳过",

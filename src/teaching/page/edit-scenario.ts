@@ -19,9 +19,13 @@ interface Trace {
   readonly result: ResultEvent;
 }
 
+export type SkipReason = "impossible" | "too-long";
+
 export interface SimulatedRun {
   readonly cluster: Cluster;
   readonly changes: readonly Change[];
+  /** Set if `changes` lacks a requested change. */
+  readonly skipped?: SkipReason | undefined;
   trace(): Trace;
 }
 
@@ -38,14 +42,16 @@ export function runScenario(description: unknown, requested: readonly Change[]):
     cluster = changed ?? cluster;
     return changed !== undefined;
   });
+  const skipped = changes.length < requested.length ? "impossible" : undefined;
   // Without edits, the page may already contain the animation, so simulate only when the trace is needed.
-  if (changes.length === 0) return { cluster, changes, trace: () => recordTrace(original) };
+  if (changes.length === 0) return { cluster, changes, skipped, trace: () => recordTrace(original) };
   try {
     const trace = recordTrace(cluster);
-    return { cluster, changes, trace: () => trace };
+    return { cluster, changes, skipped, trace: () => trace };
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
-    return runScenario(description, changes.slice(0, -1));
+    const shorter = runScenario(description, changes.slice(0, -1));
+    return shorter && { ...shorter, skipped: "too-long" };
   }
 }
 
@@ -120,7 +126,8 @@ function withStep(cluster: Cluster, change: InsertedStep): Cluster | undefined {
 function actionOf({ kind, sids }: InsertedStep, { servers }: Cluster): Action | undefined {
   if (kind === "heal") return { kind };
   if (kind === "write") {
-    const reach = sidsOf(servers).filter((sid) => !sids.includes(sid));
+    // An observer gets only committed writes, so `reach` cannot name it.
+    const reach = sidsOf(servers.filter(({ role }) => role !== "observer")).filter((sid) => !sids.includes(sid));
     return { kind, count: 1, ...(sids.length > 0 && { reach }) };
   }
   if (kind === "split") return { kind: "partition", groups: [[...sids]] };

@@ -37,6 +37,7 @@ import { clusterToYaml, runScenario, type SimulatedRun } from "./edit-scenario.t
 export interface Run {
   /** Without those that could not be applied. */
   readonly changes: readonly Change[];
+  readonly skipped: SimulatedRun["skipped"];
   animation(language: string): Animation;
   yaml(): string;
   trace(): string;
@@ -109,7 +110,7 @@ function runExercise(exercise: PageExercise, steps: readonly Change[]): Run | un
 }
 
 function present(
-  { cluster, changes, trace }: SimulatedRun,
+  { cluster, changes, skipped, trace }: SimulatedRun,
   frame = (whole: Animation, _language: string) => whole,
 ): Run {
   const animate = (language: string) => {
@@ -123,6 +124,7 @@ function present(
   const animations: Record<string, Animation> = {};
   return {
     changes,
+    skipped,
     animation: (language) => {
       animations[language] ??= frame(animate(language), language);
       return animations[language];

@@ -4,7 +4,8 @@ import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageExercise } from "../html-export/page-data.ts";
 import { countSetupSteps } from "../learn/exercises/exercises.ts";
 import { ActionButton, type PendingSelection, PickingBar, toggleColumn } from "./action-bar.tsx";
-import { type Change, findSceneAfter } from "./changes.ts";
+import type { Address } from "./address.ts";
+import { type Change, findSceneAfter, formatChanges } from "./changes.ts";
 import type { Run, Runner } from "./engine.ts";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { createMoves } from "./moves.ts";
@@ -14,54 +15,69 @@ import { fillIn, keepVotesWhole } from "./text.ts";
 interface Props {
   readonly exercise: PageExercise;
   readonly run: Run;
+  /** `run` is the solution, and not the learner's own. */
+  readonly isSolution: boolean;
   readonly language: string;
   readonly stage: StageProps;
   readonly runWith: Runner;
-  readonly onRun: (run: Run, scene: number, plays: boolean) => void;
+  readonly onShow: (fields: Address, scene: number | undefined, plays: boolean) => void;
 }
 
-export function Exercise({ exercise, run, language, stage, runWith, onRun }: Props) {
+export function Exercise({ exercise, run, isSolution, language, stage, runWith, onShow }: Props) {
   const { animation, index, messages } = stage;
   const [hasHint, setHint] = useState(false);
-  const [isSolutionShown, setSolutionShown] = useState(false);
   const [isHurrying, setHurrying] = useState(false);
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
-  useLayoutEffect(() => setRefusal(undefined), [animation, index, picking]);
+  const last = animation.scenes.length - 1;
+  useLayoutEffect(() => setRefusal(undefined), [animation, picking]);
+  useLayoutEffect(() => {
+    if (index < last) setRefusal(undefined);
+  }, [index]);
   const isOpen = run.state === "open";
-  const outcome = index === animation.scenes.length - 1 ? run.state : undefined;
+  const outcome = index === last ? run.state : undefined;
   const sidsOf = (columns: readonly number[]) => columns.flatMap((column) => animation.sids[column] ?? []).sort();
 
-  /** Plays the run from the step `first`. Without that step, or without motion, it shows the end. */
-  const show = (next: Run, first?: Change) => {
-    const { scenes } = next.animation(language);
+  /** `first` is the scene to play from. Without it, or without motion, the page shows the end. */
+  const show = (fields: Address, first?: number) => {
     const plays = first !== undefined && !prefersReducedMotion();
     setPicking(undefined);
-    setSolutionShown(false);
     setHurrying(plays);
-    onRun(next, plays ? findSceneAfter(scenes, first) : scenes.length - 1, plays);
+    onShow(fields, plays ? first : undefined, plays);
+  };
+  const showSteps = ({ changes }: Run, first?: number) => show({ changes: formatChanges(changes) }, first);
+  const sceneAfter = (next: Run, step: Change | undefined) => step && findSceneAfter(next.animation(language).scenes, step);
+  /** A step is added at the end of the run, so the reason for a refusal is true of the last scene. */
+  const refuse = (reason: string) => {
+    stage.onPlaying(false);
+    stage.onScene(last);
+    setRefusal(reason);
   };
   const { keepSteps, addStep, switchServer, solve } = createMoves(exercise, run, runWith, language);
   const attempt = (next: Run) => {
-    if (next.changes.length > run.changes.length) show(next, next.changes.at(-1));
-    else setRefusal(next.refusal?.(language));
+    if (next.changes.length > run.changes.length) showSteps(next, sceneAfter(next, next.changes.at(-1)));
+    else refuse(next.refusal?.(language) ?? messages.refusals[next.skipped ?? "impossible"]);
   };
   const pick = (column: number) => {
     const onlySplits = exercise.allowed.every((kind) => kind === "partition");
-    if (isOpen && (picking || onlySplits)) setPicking(toggleColumn(picking ?? emptySplit, column));
-    else if (run.state !== "solved") attempt(switchServer(run, sidsOf([column])));
+    const isDrawnAsAtEnd = animation.scenes[index]?.presence?.[column] === animation.scenes[last]?.presence?.[column];
+    if (isSolution) refuse(messages.solutionIsFixed);
+    else if (run.state === "solved") refuse(messages.alreadySolved);
+    else if (isOpen && (picking || onlySplits)) setPicking(toggleColumn(picking ?? emptySplit, column));
+    else if (isDrawnAsAtEnd) attempt(switchServer(run, sidsOf([column])));
+    else refuse(fillIn(messages.earlierScene, { name: animation.columns[column] ?? "" }));
   };
   const beginSplit = () => {
     setPicking(emptySplit);
     // The clicked button goes away, and the servers come before it in the order of the Tab key.
     document.querySelector<SVGElement>(".server")?.focus({ preventScroll: true });
   };
-  const showSolution = () => {
+  const toggleSolution = () => {
+    if (isSolution) return show({ part: "exercise" });
     const solved = solve();
-    show(solved, solved.changes[0]);
-    setSolutionShown(true);
+    show({ part: "solution" }, sceneAfter(solved, solved.changes[0]));
   };
-  const undo = run.changes.length > 0 ? () => show(keepSteps(run.changes.length - 1)) : undefined;
+  const undo = !isSolution && run.changes.length > 0 ? () => showSteps(keepSteps(run.changes.length - 1)) : undefined;
   const toggleHint = () => setHint(!hasHint);
   useKeys({ u: undo, h: toggleHint, Escape: () => setPicking(undefined) });
 
@@ -73,7 +89,7 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
     if (run.changes.length === 0)
       return exercise.allowed.map((kind) => messages.controls[kind]).join(messages.betweenSentences);
     if (outcome === "open") return fillIn(messages.yourTurn, { standing: stage.caption });
-    if (outcome === "solved" && isSolutionShown) return messages.oneSolution;
+    if (outcome === "solved" && isSolution) return messages.oneSolution;
     // Nobody could read the scenes' own captions at this speed.
     return isQuick && !outcome ? `${labels[shownStep - 1]} …` : stage.caption;
   };
@@ -94,16 +110,16 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
       {exercise.allowed.includes("partition") && button("split", beginSplit, !isOpen)}
       <p class="warning">{stage.notice}</p>
       {button("undo", () => undo?.(), !undo)}
-      {button("tryAgain", () => show(keepSteps(0)), !undo)}
+      {button("tryAgain", () => showSteps(keepSteps(0)), !undo)}
     </div>
   );
 
   return (
     <>
-      <section class="panel task" aria-label={messages.exercise} data-outcome={refusal ? "refused" : outcome}>
+      <section class="panel task" aria-label={messages.exercise} data-outcome={refusal && outcome !== "solved" ? "refused" : outcome}>
         <p class="quiet">{exercise.situation}</p>
         <h2 tabIndex={-1}>{exercise.task}</h2>
-        <ol aria-label={messages.yourSteps}>
+        <ol aria-label={isSolution ? messages.showSolution : messages.yourSteps}>
           {exercise.solution.map((_, step) => (
             <li key={step} class={labels[step] && "taken"}>
               {labels[step] ?? fillIn(messages.stepNumber, { number: step + 1 })}
@@ -112,7 +128,7 @@ export function Exercise({ exercise, run, language, stage, runWith, onRun }: Pro
         </ol>
         <div class="choices">
           <ActionButton action="hint" label={messages.hint} onClick={toggleHint} />
-          <ActionButton action="solution" label={messages.showSolution} onClick={showSolution} />
+          <ActionButton action="solution" label={isSolution ? messages.hideSolution : messages.showSolution} onClick={toggleSolution} />
         </div>
         <p class="hint" role="status">
           {hasHint && keepVotesWhole(exercise.hint)}

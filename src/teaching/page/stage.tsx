@@ -4,9 +4,10 @@ import type { Animation, MessageOutcome, Scene, Tally } from "../../core/render/
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { ActionBar, canPick, type PendingSelection, toggleColumn, toInsertedStep } from "./action-bar.tsx";
 import { Answers, Verdict } from "./answers.tsx";
-import type { Change } from "./changes.ts";
+import type { Change, InsertedStep } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { StripsView } from "./cluster/strips.tsx";
+import type { SkipReason } from "./edit-scenario.ts";
 import { ElectionTableView } from "./election-table.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { LessonText } from "./lesson.tsx";
@@ -28,8 +29,8 @@ export interface StageProps {
   readonly onScene: (index: number) => void;
   readonly onServer: (server: string | undefined) => void;
   readonly onPlaying: (isPlaying: boolean) => void;
-  /** Returns false if the change is impossible. Undefined if the page cannot simulate the scenario. */
-  readonly onChange: ((change: Change) => boolean) | undefined;
+  /** Returns the reason if the change is refused. Undefined if the page cannot simulate the scenario. */
+  readonly onChange: ((change: Change) => SkipReason | undefined) | undefined;
   readonly onUndo: (() => void) | undefined;
   /** In a lesson, "back" in the first scene returns to the text. */
   readonly onBeforeFirst: (() => void) | undefined;
@@ -80,6 +81,7 @@ export function Stage({
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
   const [prediction, setPrediction] = useState<Prediction | undefined>(undefined);
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
+  const [refusal, setRefusal] = useState<SkipReason | undefined>(undefined);
   const [panel, setPanel] = useState<Panel>("cluster");
   const panels: Panel[] = paragraphs ? ["cluster", "table", "text"] : ["cluster", "table"];
   const playButton = useRef<HTMLButtonElement>(null);
@@ -117,20 +119,26 @@ export function Stage({
     on.onPlaying(!isPlaying);
   };
   const change = (made: Change | undefined) => {
-    const isMade = made !== undefined && on.onChange?.(made) === true;
+    const reason = made ? on.onChange?.(made) : "impossible";
     // The change removes the clicked button. Move the focus, so that the space bar still works.
-    if (isMade) playButton.current?.focus({ preventScroll: true });
-    return isMade;
+    if (!reason) playButton.current?.focus({ preventScroll: true });
+    return reason;
+  };
+  const insertStep = (step: InsertedStep | undefined) => {
+    on.onPlaying(false);
+    setPicking(undefined);
+    setRefusal(change(step));
   };
   const pick = (picked: number) => {
     on.onPlaying(false);
     if (!picking) return on.onServer(picked === selected ? undefined : nameInAddress(picked));
     const next = toggleColumn(picking, picked);
-    if (picking.kind === "cut") change(toInsertedStep(next, animation, scene));
+    if (picking.kind === "cut") insertStep(toInsertedStep(next, animation, scene));
     else setPicking(next);
   };
 
   useLayoutEffect(() => setPicking(undefined), [scene]);
+  useLayoutEffect(() => setRefusal(undefined), [scene, selected]);
   useEffect(() => {
     if (!isPlaying) return;
     if (index === last) return on.onPlaying(false);
@@ -187,12 +195,12 @@ export function Stage({
               selected={selected}
               picking={picking}
               messages={messages}
-              notice={notice}
+              notice={refusal ? messages.refusals[refusal] : notice}
               onPicking={(next) => {
                 on.onPlaying(false);
                 setPicking(next);
               }}
-              onChange={change}
+              onChange={insertStep}
               onUndo={on.onUndo}
             />
           )}
@@ -211,7 +219,7 @@ export function Stage({
             selected={selected}
             showsRule={!paragraphs && !exercise}
             messages={messages}
-            onZxid={on.onChange && ((sid, zxid) => change({ kind: "zxid", sid, zxid }))}
+            onZxid={on.onChange && ((sid, zxid) => !change({ kind: "zxid", sid, zxid }))}
           />
         </section>
       </main>
