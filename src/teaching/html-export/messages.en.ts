@@ -58,6 +58,7 @@ export const messages = {
   askVote: "The vote of {name} is {own}, and it receives the vote {vote}. What is its vote now?",
   askNewerElection:
     "{name} began with the vote {initialVote}, and its vote is {own}. It receives {vote} from a newer election. What is its vote now?",
+  voteWithEpoch: "{vote} with epoch {epoch}",
   askLeader: "A quorum has the vote {vote}. Who will be the leader?",
   right: "Right.",
   wrong: "Wrong.",

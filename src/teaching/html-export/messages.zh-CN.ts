@@ -54,6 +54,7 @@ export const messages: PageMessages = {
   ask: "先提问",
   askVote: "{name} 投 {own}，现在收到 {vote}。它接下来投谁？",
   askNewerElection: "{name} 起初投 {initialVote}，现在投 {own}。它收到选举轮次更大的选票 {vote}，接下来投谁？",
+  voteWithEpoch: "{vote}（epoch 为 {epoch}）",
   askLeader: "选票 {vote} 已经过半。谁会成为 Leader？",
   right: "对。",
   wrong: "不对。",

@@ -1,7 +1,9 @@
+import { useLayoutEffect, useState } from "preact/hooks";
 import type { Animation, Scene } from "../../core/render/animation.ts";
 import { isLinked } from "../../core/render/election-table/network-faults.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { actionsFor, type InsertedStep } from "./changes.ts";
+import type { SkipReason } from "./edit-scenario.ts";
 
 /** A network fault for which the user must click more servers. */
 export interface PendingSelection {
@@ -11,7 +13,7 @@ export interface PendingSelection {
 }
 
 /** The step is placed at the scene's moment. Returns undefined if there is none, as in an animation of logs. */
-export function toInsertedStep(
+function toInsertedStep(
   action: { readonly kind: InsertedStep["kind"]; readonly columns: readonly number[] },
   { sids }: Animation,
   { moment }: Scene,
@@ -34,6 +36,29 @@ export function toggleColumn({ kind, columns }: PendingSelection, column: number
   };
 }
 
+/** The state of the bar, which lasts for one scene. `change` returns the reason if it refuses a step. */
+export function useActions(
+  animation: Animation,
+  scene: Scene,
+  selected: number | undefined,
+  change: (step: InsertedStep) => SkipReason | undefined,
+) {
+  const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
+  const [refusal, setRefusal] = useState<SkipReason | undefined>(undefined);
+  useLayoutEffect(() => setPicking(undefined), [scene]);
+  useLayoutEffect(() => setRefusal(undefined), [scene, selected]);
+  const insertStep = (step: InsertedStep | undefined) => {
+    setPicking(undefined);
+    setRefusal(step ? change(step) : "impossible");
+  };
+  const addToSelection = (pending: PendingSelection, column: number) => {
+    const next = toggleColumn(pending, column);
+    if (next.kind === "cut") insertStep(toInsertedStep(next, animation, scene));
+    else setPicking(next);
+  };
+  return { picking, setPicking, refusal, insertStep, addToSelection };
+}
+
 interface Props {
   readonly animation: Animation;
   readonly scene: Scene;
@@ -41,6 +66,7 @@ interface Props {
   readonly picking: PendingSelection | undefined;
   readonly messages: PageMessages;
   readonly notice: string | undefined;
+  readonly refusal: SkipReason | undefined;
   readonly onPicking: (picking: PendingSelection | undefined) => void;
   readonly onChange: (step: InsertedStep | undefined) => void;
   readonly onUndo: (() => void) | undefined;
@@ -53,6 +79,7 @@ export function ActionBar({
   picking,
   messages,
   notice,
+  refusal,
   onPicking,
   onChange,
   onUndo,
@@ -84,10 +111,11 @@ export function ActionBar({
   const presence = selected === undefined ? undefined : scene.presence?.[selected];
   const canWrite = scene.cells.some(({ shape }) => shape === "leads");
   const canMissWrite = canWrite && selected !== undefined && scene.cells[selected]?.shape === "follows";
+  const warning = refusal ? messages.refusals[refusal] : notice;
   return (
-    <div class="actions">
-      <p role="status" class={notice && "warning"}>
-        {notice ?? (presence ? "" : messages.tryIt)}
+    <div class="actions" data-asked={selected !== undefined || warning !== undefined}>
+      <p role="status" class={warning && "warning"}>
+        {warning ?? (presence ? "" : messages.tryIt)}
       </p>
       {presence && actionsFor[presence].map((kind) => button(kind, messages[kind], () => act(kind, ...picked)))}
       {presence &&

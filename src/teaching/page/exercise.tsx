@@ -46,7 +46,8 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     onShow(fields, plays ? first : undefined, plays);
   };
   const showSteps = ({ changes }: Run, first?: number) => show({ changes: formatChanges(changes) }, first);
-  const sceneAfter = (next: Run, step: Change | undefined) => step && findSceneAfter(next.animation(language).scenes, step);
+  const sceneAfter = (next: Run, step: Change | undefined) =>
+    step && findSceneAfter(next.animation(language).scenes, step);
   /** A step is added at the end of the run, so the reason for a refusal is true of the last scene. */
   const refuse = (reason: string) => {
     stage.onPlaying(false);
@@ -116,7 +117,11 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
 
   return (
     <>
-      <section class="panel task" aria-label={messages.exercise} data-outcome={refusal && outcome !== "solved" ? "refused" : outcome}>
+      <section
+        class="panel task"
+        aria-label={messages.exercise}
+        data-outcome={refusal && outcome !== "solved" ? "refused" : outcome}
+      >
         <p class="quiet">{exercise.situation}</p>
         <h2 tabIndex={-1}>{exercise.task}</h2>
         <ol aria-label={isSolution ? messages.showSolution : messages.yourSteps}>
@@ -128,7 +133,11 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
         </ol>
         <div class="choices">
           <ActionButton action="hint" label={messages.hint} onClick={toggleHint} />
-          <ActionButton action="solution" label={isSolution ? messages.hideSolution : messages.showSolution} onClick={toggleSolution} />
+          <ActionButton
+            action="solution"
+            label={isSolution ? messages.hideSolution : messages.showSolution}
+            onClick={toggleSolution}
+          />
         </div>
         <p class="hint" role="status">
           {hasHint && keepVotesWhole(exercise.hint)}

@@ -66,14 +66,37 @@ export function useKeys(actions: Readonly<Record<string, (() => void) | undefine
 export function useViewStart(view: string | number): void {
   const previous = useRef(view);
   useLayoutEffect(() => {
-    if (previous.current === view) return;
-    previous.current = view;
-    scrollTo(0, 0);
     const heading = document.querySelector<HTMLElement>(".lesson h2, .task h2") ?? document.querySelector("h1");
-    heading?.focus({ preventScroll: true });
+    if (previous.current !== view) {
+      previous.current = view;
+      scrollTo(0, 0);
+      heading?.focus({ preventScroll: true });
+    }
     // A small phone has room for the task and the cluster, but not for the header too.
     heading?.closest(".task")?.scrollIntoView();
   }, [view]);
+}
+
+/**
+ * Ignores the second click of a double click, because the first may have put another action under the pointer. Only a
+ * button with `data-repeats` takes both.
+ */
+export function useSingleClicks(): void {
+  useLayoutEffect(() => {
+    let previous: Element | null = null;
+    const onClick = (event: MouseEvent) => {
+      const repeating = event.target instanceof Element ? event.target.closest("[data-repeats=true]") : null;
+      // `detail` counts the clicks of a series. It is 0 for a key.
+      const isSecond = event.detail > 0 && event.detail % 2 === 0;
+      const isRepeat = repeating !== null && repeating === previous;
+      previous = repeating;
+      if (!isSecond || isRepeat) return;
+      event.preventDefault();
+      event.stopPropagation();
+    };
+    addEventListener("click", onClick, { capture: true });
+    return () => removeEventListener("click", onClick, { capture: true });
+  }, []);
 }
 
 export function prefersReducedMotion(): boolean {

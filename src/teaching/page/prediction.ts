@@ -1,4 +1,4 @@
-import type { Animation, Scene } from "../../core/render/animation.ts";
+import type { Animation, Focus, Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { fillIn } from "./text.ts";
 
@@ -37,9 +37,15 @@ export function createSceneQuestion(
   const answer = next.cells[column]?.text;
   if (own === undefined || answer === undefined) return undefined;
   const choices = [...new Set([own, vote, initialVote ?? own])].sort();
-  const text =
-    initialVote === undefined
-      ? fillIn(messages.askVote, { name, own, vote })
-      : fillIn(messages.askNewerElection, { name, own, vote, initialVote });
-  return choices.length > 1 ? { text, choices, answer } : undefined;
+  return choices.length > 1 ? { text: describeReceipt(name, own, next.focus, messages), choices, answer } : undefined;
+}
+
+/** States all that the receiver compares. */
+function describeReceipt(name: string, own: string, focus: Focus, messages: PageMessages): string {
+  const { initialVote, epochs } = focus;
+  const withEpoch = (vote: string, epoch: number | undefined) =>
+    epoch === undefined ? vote : fillIn(messages.voteWithEpoch, { vote, epoch });
+  const vote = withEpoch(focus.vote, epochs?.received);
+  if (initialVote === undefined) return fillIn(messages.askVote, { name, own: withEpoch(own, epochs?.own), vote });
+  return fillIn(messages.askNewerElection, { name, own, vote, initialVote: withEpoch(initialVote, epochs?.own) });
 }

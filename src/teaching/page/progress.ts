@@ -21,7 +21,10 @@ export function loadProgress(): Progress {
     const { done, answers } = JSON.parse(localStorage.getItem(storageKey) ?? "");
     return {
       done: keepValid<Score>(done, (score) => isCount(score?.right) && isCount(score?.of)),
-      answers: keepValid<number[]>(answers, (given) => Array.isArray(given) && given.length > 0 && given.every(isCount)),
+      answers: keepValid<number[]>(
+        answers,
+        (given) => Array.isArray(given) && given.length > 0 && given.every(isCount),
+      ),
     };
   } catch {
     return { done: {}, answers: {} };

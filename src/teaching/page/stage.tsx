@@ -2,9 +2,9 @@ import type { ComponentChildren } from "preact";
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, MessageOutcome, Scene, Tally } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
-import { ActionBar, canPick, type PendingSelection, toggleColumn, toInsertedStep } from "./action-bar.tsx";
+import { ActionBar, canPick, useActions } from "./action-bar.tsx";
 import { Answers, Verdict } from "./answers.tsx";
-import type { Change, InsertedStep } from "./changes.ts";
+import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { StripsView } from "./cluster/strips.tsx";
 import type { SkipReason } from "./edit-scenario.ts";
@@ -80,10 +80,7 @@ export function Stage({
   /** The scene in which a question is shown. */
   const [askedAt, setAskedAt] = useState<Scene | undefined>(undefined);
   const [prediction, setPrediction] = useState<Prediction | undefined>(undefined);
-  const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
-  const [refusal, setRefusal] = useState<SkipReason | undefined>(undefined);
   const [panel, setPanel] = useState<Panel>("cluster");
-  const panels: Panel[] = paragraphs ? ["cluster", "table", "text"] : ["cluster", "table"];
   const playButton = useRef<HTMLButtonElement>(null);
   const nextButton = useRef<HTMLButtonElement>(null);
   const scene = scenes[index] as Scene;
@@ -118,32 +115,23 @@ export function Stage({
     if (!isPlaying && index === last) on.onScene(0);
     on.onPlaying(!isPlaying);
   };
-  const change = (made: Change | undefined) => {
-    const reason = made ? on.onChange?.(made) : "impossible";
+  const change = (made: Change) => {
+    const reason = on.onChange?.(made);
     // The change removes the clicked button. Move the focus, so that the space bar still works.
     if (!reason) playButton.current?.focus({ preventScroll: true });
     return reason;
   };
-  const insertStep = (step: InsertedStep | undefined) => {
-    on.onPlaying(false);
-    setPicking(undefined);
-    setRefusal(change(step));
-  };
+  const { picking, setPicking, refusal, insertStep, addToSelection } = useActions(animation, scene, selected, change);
   const pick = (picked: number) => {
     on.onPlaying(false);
-    if (!picking) return on.onServer(picked === selected ? undefined : nameInAddress(picked));
-    const next = toggleColumn(picking, picked);
-    if (picking.kind === "cut") insertStep(toInsertedStep(next, animation, scene));
-    else setPicking(next);
+    if (picking) addToSelection(picking, picked);
+    else on.onServer(picked === selected ? undefined : nameInAddress(picked));
   };
 
-  useLayoutEffect(() => setPicking(undefined), [scene]);
-  useLayoutEffect(() => setRefusal(undefined), [scene, selected]);
   useEffect(() => {
     if (!isPlaying) return;
     if (index === last) return on.onPlaying(false);
-    const newDetail = scene.detail === scenes[index - 1]?.detail ? "" : (scene.detail ?? "");
-    const delayMs = exercise?.isQuick ? glanceMs(scene) : readingMs(caption + newDetail);
+    const delayMs = exercise?.isQuick ? glanceMs(scene) : readingMs(caption + findNewDetail(scene, scenes[index - 1]));
     const timer = setTimeout(() => (upcoming ? ask() : on.onScene(index + 1)), delayMs);
     return () => clearTimeout(timer);
   }, [isPlaying, scene, isQuiz]);
@@ -158,6 +146,7 @@ export function Stage({
     p: () => setQuiz(!isQuiz),
     Escape: () => (picking ? setPicking(undefined) : on.onServer(undefined)),
   });
+  const hasMeter = !exercise && scenes[0]?.tallies !== undefined;
   const next = chooseNextButton(index === last, exercise, { forward, leave: on.onAfterLast }, messages);
 
   return (
@@ -172,9 +161,7 @@ export function Stage({
           onAnswer={answer}
         />
         <section class="panel cluster-panel" aria-label={messages.cluster}>
-          {!exercise && scenes[0]?.tallies && (
-            <VoteMeter tallies={question ? [] : (shown.tallies ?? [])} scene={scene} messages={messages} />
-          )}
+          {hasMeter && <VoteMeter tallies={question ? undefined : shown.tallies} scene={scene} messages={messages} />}
           <ClusterView
             animation={animation}
             scene={scene}
@@ -195,12 +182,16 @@ export function Stage({
               selected={selected}
               picking={picking}
               messages={messages}
-              notice={refusal ? messages.refusals[refusal] : notice}
+              notice={notice}
+              refusal={refusal}
               onPicking={(next) => {
                 on.onPlaying(false);
                 setPicking(next);
               }}
-              onChange={insertStep}
+              onChange={(step) => {
+                on.onPlaying(false);
+                insertStep(step);
+              }}
               onUndo={on.onUndo}
             />
           )}
@@ -224,7 +215,13 @@ export function Stage({
         </section>
       </main>
       <footer>
-        <button type="button" class="back" onClick={back} disabled={index === 0 && !on.onBeforeFirst}>
+        <button
+          type="button"
+          class="back"
+          data-repeats={index > 0}
+          onClick={back}
+          disabled={index === 0 && !on.onBeforeFirst}
+        >
           ‹ {messages.back}
         </button>
         <button
@@ -238,7 +235,7 @@ export function Stage({
           {isPlaying ? messages.stop : messages.play}
         </button>
         {exercise && (
-          <button type="button" class="forward" disabled={index === last} onClick={forward}>
+          <button type="button" class="forward" data-repeats disabled={index === last} onClick={forward}>
             {exercise.isQuick ? messages.showResult : messages.next} ›
           </button>
         )}
@@ -250,13 +247,7 @@ export function Stage({
           value={index + 1}
           onInput={({ currentTarget }) => goTo(currentTarget.valueAsNumber - 1)}
         />
-        <span class="switch">
-          {panels.map((one) => (
-            <button key={one} type="button" data-panel={one} aria-pressed={one === panel} onClick={() => setPanel(one)}>
-              {messages[one]}
-            </button>
-          ))}
-        </span>
+        <PanelSwitch panel={panel} hasText={paragraphs !== undefined} messages={messages} onPanel={setPanel} />
         <span class="quiet count">
           {index + 1} / {last + 1}
         </span>
@@ -265,7 +256,14 @@ export function Stage({
             {messages.ask}
           </button>
         )}
-        <button type="button" class="next" ref={nextButton} onClick={next.onClick} disabled={!next.onClick}>
+        <button
+          type="button"
+          class="next"
+          data-repeats={next.onClick === forward && !question}
+          ref={nextButton}
+          onClick={next.onClick}
+          disabled={!next.onClick}
+        >
           {next.label} ›
         </button>
       </footer>
@@ -283,6 +281,26 @@ function chooseNextButton(
   if (exercise) return { label: exercise.rule ? messages.continueLesson : messages.skip, onClick: leave };
   if (!isAtEnd) return { label: messages.next, onClick: forward };
   return { label: leave ? messages.continueLesson : messages.next, onClick: leave };
+}
+
+interface SwitchProps {
+  readonly panel: Panel;
+  readonly hasText: boolean;
+  readonly messages: PageMessages;
+  readonly onPanel: (panel: Panel) => void;
+}
+
+function PanelSwitch({ panel, hasText, messages, onPanel }: SwitchProps) {
+  const panels: Panel[] = hasText ? ["cluster", "table", "text"] : ["cluster", "table"];
+  return (
+    <span class="switch">
+      {panels.map((one) => (
+        <button key={one} type="button" data-panel={one} aria-pressed={one === panel} onClick={() => onPanel(one)}>
+          {messages[one]}
+        </button>
+      ))}
+    </span>
+  );
 }
 
 interface NarrationProps {
@@ -323,6 +341,10 @@ function Narration({ caption, detail, question, prediction, messages, onAnswer }
   );
 }
 
+function findNewDetail({ detail = "" }: Scene, previous: Scene | undefined): string {
+  return detail === previous?.detail ? "" : detail;
+}
+
 /** A Chinese character takes as long to read as three letters. */
 function readingMs(caption: string): number {
   return 1800 + 40 * caption.replace(/\p{Script=Han}/gu, "...").length;
@@ -353,12 +375,12 @@ function useArrivalDelay(scene: Scene, previous: Scene | undefined): Scene {
 }
 
 interface VoteMeterProps {
-  readonly tallies: readonly Tally[];
+  readonly tallies: readonly Tally[] | undefined;
   readonly scene: Scene;
   readonly messages: PageMessages;
 }
 
-function VoteMeter({ tallies, scene: { wait }, messages }: VoteMeterProps) {
+function VoteMeter({ tallies = [], scene: { wait }, messages }: VoteMeterProps) {
   return (
     <div class="meters">
       {tallies.map(({ candidate, text, have, need, of, isEnough }, at) => (

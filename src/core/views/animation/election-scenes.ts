@@ -12,7 +12,7 @@ import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import { decidingRuleOf } from "../election-table/notes/vote-change-reasons.ts";
 import { type CellState, isSameCellState } from "../election-table/rows/cells.ts";
 import type { Row, RowCause, VoteChange } from "../election-table/rows/row.ts";
-import { formatComparison, formatElectionTableVote, formatElectionTableZxid } from "../notation.ts";
+import { formatComparison, formatElectionTableVote, formatElectionTableZxid, type Wording } from "../notation.ts";
 import { isRestartedWait } from "../timing.ts";
 import { FlightFinder } from "./flights.ts";
 import { describeNewStates } from "./logged-states.ts";
@@ -183,13 +183,19 @@ function findFocus(group: readonly [VoteChange, ...VoteChange[]], row: Row, cont
   const cause = view.ofType("receive", untilCast).findLast(({ event }) => event.sid === sid)?.event;
   if (!cause) return undefined;
 
-  const format = (one: Vote) => formatElectionTableVote(one, wording.notation);
-  const focus: Focus = { kind: "received", columns: columnsOf(row, sidsOf(group)), vote: format(cause.vote) };
-  const isAdopted = sameVote(cause.vote, vote);
-  if (isAdopted && isBetterVote(vote, was)) return focus;
+  const columns = columnsOf(row, sidsOf(group));
+  if (sameVote(cause.vote, vote) && isBetterVote(vote, was)) return focusOnVote(columns, vote, was, wording);
   if (cause.by !== "electionEpoch") return undefined;
   const initial = view.ofType("vote", untilCast).findLast(({ event }) => event.sid === sid && event.by === "initial");
-  return initial && { ...focus, initialVote: format(initial.event.vote) };
+  if (!initial) return undefined;
+  const initialVote = formatElectionTableVote(initial.event.vote, wording.notation);
+  return { ...focusOnVote(columns, cause.vote, initial.event.vote, wording), initialVote };
+}
+
+function focusOnVote(columns: readonly number[], received: Vote, own: Vote, { notation }: Wording): Focus {
+  const focus: Focus = { kind: "received", columns, vote: formatElectionTableVote(received, notation) };
+  if (notation.withEpoch || own.peerEpoch === received.peerEpoch) return focus;
+  return { ...focus, epochs: { own: own.peerEpoch, received: received.peerEpoch } };
 }
 
 /** The change from the best previous vote, so that the animation shows the narrowest win. */
@@ -222,11 +228,7 @@ function buildRejectedVoteScene(row: Row, above: Row, rowIndex: number, context:
     {
       ...buildScene(above, rowIndex, context),
       statement: { kind: "refused", sids, from, rule, events: received.map(({ line }) => line) },
-      focus: {
-        kind: "received",
-        columns: columnsOf(row, sids),
-        vote: formatElectionTableVote(loss.was, wording.notation),
-      },
+      focus: focusOnVote(columnsOf(row, sids), loss.was, own, wording),
       flights: new FlightFinder(row, context).rejectedVotes(received.map(({ event }) => event)),
       source: sceneSourceCode.refused,
       compared: compareFields({ was: own, vote: loss.was }, context),
