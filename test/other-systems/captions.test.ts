@@ -37,6 +37,7 @@ function textOfRow({ scenes }: Animation, rowIndex: number): string {
 
 async function checkCaptions(args: readonly string[], files = {}): Promise<void> {
   const { english, chinese, lines } = await animate(args, files);
+  expect(chinese.scenes.map(({ rowCount }) => rowCount)).toEqual(english.scenes.map(({ rowCount }) => rowCount));
   for (const { caption } of [...english.scenes, ...chinese.scenes]) {
     expect(caption).toMatch(/[.:;。：；]$/);
     expect(caption).not.toMatch(/[·|]|undefined|NaN|^\d+ writes?\.|servers race|'s znode deleted|'s old messages/);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import type { PageData } from "../../src/teaching/html-export/page-data.ts";
-import { run } from "../cli/fake-io.ts";
+import { run, runIn } from "../cli/fake-io.ts";
 import { readPageData } from "./page/page-data.ts";
 
 async function renderPage(
@@ -29,7 +29,7 @@ test("an animation ends by naming the expected leader if another server leads", 
 
 test("the compared votes match the votes in the cells", async () => {
   const { data } = await renderPage(["five-server-restart"]);
-  const taken = data.animations["en"]?.scenes.filter(({ focus }) => focus?.kind === "taken") ?? [];
+  const taken = data.animations["en"]?.scenes.filter(({ caption }) => caption.includes("changes its vote")) ?? [];
   expect(taken.map(({ compared }) => compared?.map(({ text }) => text))).toEqual([
     ["1 = 1", "8 = 8", "2 > 1"],
     ["1 = 1", "8 > 7", "not compared"],
@@ -67,7 +67,7 @@ test("each server lists the votes that it received, and the leader's list has an
     ["S4", "(2, 8)", true],
   ]);
   // When S1 changes its vote, S4 still has its initial vote.
-  const taken = scenes.find(({ focus }) => focus?.kind === "taken");
+  const taken = scenes.find(({ caption }) => caption.startsWith("S1 changes its vote"));
   expect(taken?.known?.[columns.indexOf("S4")]).toEqual([{ from: "S4", text: "(4, 7)", agrees: true }]);
 });
 
@@ -125,4 +125,19 @@ test("explain adds its explanation to the same page, for both a scenario and its
   }
   const { code, err } = await run(["explain", "--what-if", "4.zxid=9", "-f", "html"]);
   expect([code, err]).toEqual([2, "zk-elect: --what-if: this cannot be used with --format html\n"]);
+});
+
+const recording = "fixtures/logs/leader-crash";
+
+test.each([
+  [["trace"], { shown: 1, total: 4 }],
+  [["explain"], { shown: 1, total: 4 }],
+  [["trace", "--election", "2"], { shown: 1, total: 4 }],
+  [["trace", "--all"], undefined],
+])("the page of %j knows how many elections it leaves out, and no caption is only a time", async (args, elections) => {
+  const data = readPageData((await runIn(".", [...args, recording, "-f", "html"])).out);
+  expect(data.elections).toEqual(elections);
+  const captions = Object.values(data.animations).flatMap(({ scenes }) => scenes.map(({ caption }) => caption));
+  expect(captions.filter((caption) => !/S\d|\p{L}{3}/u.test(caption) || /^At first\.$/.test(caption))).toEqual([]);
+  if (!args.includes("2")) expect(captions).toContain("09:53:45. S1, S2 and S4 are LOOKING. S3 is down.");
 });

@@ -48,7 +48,7 @@ export interface JsonLine {
     readonly mode?: string;
     readonly zxid?: string;
   };
-  readonly vote?: { readonly leader: number };
+  readonly vote?: { readonly leader: number; readonly zxid: string };
 }
 
 export function traceOf(run: Run): JsonLine[] {

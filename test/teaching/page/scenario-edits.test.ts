@@ -95,6 +95,10 @@ test.each([
   expect(formatChanges(runOnPage("five-server-restart", `${impossible},restart-3@1`).changes)).toBe("restart-3@1");
 });
 
+test("a write can miss a follower in an ensemble with an observer", () => {
+  expect(stepsOf("observer", "write-1@1").at(-1)).toEqual({ write: { n: 1, reach: [2, 3] } });
+});
+
 test("a plain number as a zxid is a counter in the server's epoch", () => {
   const scenario = { servers: [1, 2, 3].map((sid) => ({ sid, zxid: "2:8" })) };
   const changed = runOnPage(scenario, "zxid-1-9");

@@ -9,6 +9,14 @@ test.each([
 ])("the URL fragment %s is unchanged after parsing and formatting", (fragment) =>
   expect(formatAddress(parseAddress(fragment))).toBe(fragment));
 
+test.each([
+  ["#show=3&screen=2&changes=fail-3@0&scene=2&part=exercise", undefined],
+  ["#show=3&screen=2&scene=2&part=solution", undefined],
+  ["#show=3&screen=2&scene=2", "2"],
+])("the link %s opens at the scene %s", (link, scene) => {
+  expect(parseAddress(link).scene).toBe(scene);
+});
+
 test("a malformed change does not affect its neighbours", () => {
   const changes = parseChanges("fail-1@0,explode-2@1,fail-x@1,split-1-2@1-0ms");
   expect(changes.map((change) => change && formatChanges([change]))).toEqual([

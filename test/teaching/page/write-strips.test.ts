@@ -37,12 +37,14 @@ test("the old leader's writes arrive, are left out by the new leader, and are de
   expect(storyOf(scenes, 3)).toEqual([
     ["1-7 8 9u 10u", expect.stringContaining("Leader S3 adds the writes with zxids 1:9 and 1:10 to its log.")],
     ["1-7 8 9u! 10u!", "The newest leader, S5, does not have the writes with zxids 1:9 and 1:10. Only S3 has them."],
-    ["1-7 8 9x 10x", "S3 deletes the writes with zxids 1:9 and 1:10, because leader S5 lacks them."],
+    [
+      "1-7 8 9x 10x",
+      "S3 deletes the writes with zxids 1:9 and 1:10, because leader S5 lacks them. They were never committed, so no client was told that they succeeded.",
+    ],
   ]);
   const deletion = scenes.findIndex(({ caption }) => caption.includes("deletes"));
   expect(scenes.slice(deletion - 1, deletion + 1).map(({ labels }) => labels?.[2]?.zxid)).toEqual(["1:10", "1:8"]);
   expect(scenes[deletion]?.flights).toMatchObject([{ from: 4, to: 2, text: "TRUNC" }]);
-  expect(scenes[deletion + 1]?.caption).toBe("They were never committed, so no client was told that they succeeded.");
 });
 
 test("a follower gets a write before it is committed, and the user can fail the leader in between", () => {

@@ -1,5 +1,5 @@
 // Checks that the URL holds the page's state: reloading, the browser's Back and Forward, old links, and the language.
-import { clickAction, load, readLeaders, readScene } from "../session.mjs";
+import { clickAction, load, readLeaders, readScene, recording } from "../session.mjs";
 
 export async function run(session) {
   const page = await session.open(`${session.playground}#show=partition`);
@@ -40,9 +40,17 @@ export async function run(session) {
   session.checkEqual(await chinese.getAttribute("html", "lang"), "zh-TW", "the language of the browser");
   await chinese.selectOption(".languages", "en");
   await chinese.waitForURL(/lang=en/);
-  await load(chinese, `${session.playground}#show=12&screen=3&scene=6&lang=en`);
-  await chinese.selectOption(".languages", "zh-CN");
-  session.check((await readScene(chinese)).caption.startsWith("S4 被拒绝"), "another language shows another moment");
+  for (const place of ["show=12&screen=3&scene=5", "show=empty-disks&scene=15"]) {
+    const shown = [];
+    for (const language of ["en", "zh-CN", "zh-TW"]) {
+      await load(chinese, `${session.playground}#${place}&lang=${language}`);
+      const lines = await chinese.$$eval(".server", (servers) => servers.map(({ dataset }) => dataset.line));
+      shown.push({ position: (await readScene(chinese)).position, lines });
+    }
+    session.checkEqual(shown.slice(1), [shown[0], shown[0]], `${place} in Chinese`);
+  }
+  await load(page, session.pageOf("trace", recording));
+  session.checkEqual(await page.textContent("hgroup p"), "Only 1 of the 4 elections in the logs", "a page of logs");
   await openContents(session, page);
   return "reload, Back, Forward, old links and the browser's language work";
 }

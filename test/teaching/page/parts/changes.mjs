@@ -24,6 +24,8 @@ export async function run(session) {
   }
   await followTeacher(session, page);
   await offerOnlyPossibleActions(session);
+  await writeBesideObserver(session);
+  await explainRefusal(session);
   return `a change in each of ${count} scenes, and a teacher's walk, give the trace of simulate`;
 }
 
@@ -77,6 +79,24 @@ async function followTeacher(session, page) {
   session.checkEqual(await readScene(recipient), await readScene(page), "the shared link");
   const [png] = await Promise.all([page.waitForEvent("download"), clickAction(page, "save-png")]);
   session.checkEqual(readFileSync(await png.path(), "latin1").slice(1, 4), "PNG", "the saved picture");
+}
+
+async function writeBesideObserver(session) {
+  const page = await session.open(`${session.playground}#show=observer&scene=99&server=1`);
+  await clickAction(page, "miss-write");
+  const step = (await checkReproduced(session, page)).findLast(({ action }) => action);
+  session.checkEqual(step.action, { write: { n: 1, reach: [2, 3] } }, "a write without S1");
+}
+
+/** A wait of weeks is quick with a leader. Without one, the servers repeat their votes too often for the simulator. */
+async function explainRefusal(session) {
+  const steps = [{ fail: [1, 2] }, { wait: 2_000_000_000 }];
+  const scenario = { servers: 5, leader: 5, timing: { maxNotificationInterval: 400 }, steps };
+  const page = await session.open(session.pageOf("simulate", session.write("weeks.json", JSON.stringify(scenario))));
+  await clickServer(page, 5);
+  await clickAction(page, "fail");
+  const reason = "With that change, the run would be too long for the simulator.";
+  session.checkEqual(await page.textContent(".actions .warning"), reason, "the reason for a refused change");
 }
 
 /** Uses the page of a single run, which has its animation embedded and simulates only changes. */

@@ -17,6 +17,7 @@ export async function run(session) {
   await solveByMouse(session);
   await solveByKeyboard(session);
   await checkMotion(session);
+  await keepOwnSteps(session);
   for (const viewport of [desktop, { width: 360, height: 740 }]) await checkLateClicks(session, viewport);
   await checkSolutions(session);
   return `one exercise is solved by mouse and one by keyboard, and ${places.length} solutions win and fit a phone`;
@@ -61,6 +62,31 @@ async function solveByMouse(session) {
   session.check(await page.isVisible(".question"), "the questions do not follow the exercise");
 }
 
+/** Neither the solution nor a click in an earlier scene changes the learner's steps. */
+async function keepOwnSteps(session) {
+  const page = await session.open(urlOf(session, "3.2"));
+  const shows = (expected) => checkShown(session, page, expected);
+  await clickServer(page, 2);
+  await page.keyboard.press("Home");
+  await clickServer(page, 2);
+  await shows(/^Fail S2 \/ You clicked in an earlier scene, and S2 has changed since/);
+  session.check(
+    (await readScene(page)).servers.includes("S2 down"),
+    "the refusal is not shown with the end of the run",
+  );
+
+  await clickAction(page, "solution");
+  await page.reload();
+  await shows(/^Fail .*, .*, .* \/ That is a solution/);
+  await clickServer(page, 2);
+  await shows(/You cannot change the solution/);
+  await page.keyboard.press("u");
+  await clickAction(page, "solution");
+  await shows(/^Fail S2 \/ S1 leads\. Take your next step/);
+  for (const sid of [3, 3, 3]) await clickServer(page, sid);
+  await shows(/^Fail S2, Fail S3, Restart S3 \/ You have solved this exercise/);
+}
+
 async function solveByKeyboard(session) {
   const page = await session.open(`${session.playground}#show=10&screen=3`);
   const activate = async (...labels) => {
@@ -95,6 +121,7 @@ async function checkMotion(session) {
   await page.evaluate(() => Object.assign(globalThis, { setTimeout: () => 0 }));
   await clickServer(page, 1);
   await checkShown(session, page, /\/ Fail S1 … \/ Skip/);
+  await checkShown(session, await session.open(page.url()), /^Restart S3, Fail S1 \/ Solved!/);
   await page.click("button:text-is('Result ›')");
   await checkShown(session, page, /Solved!/);
 }

@@ -1,6 +1,6 @@
 // Checks that a phone shows either the whole cluster or the table with its current row, without scrolling.
 import { findOverlaps } from "../overlaps.mjs";
-import { load, nextPaint, phone, readScene } from "../session.mjs";
+import { clickAction, clickServer, load, nextPaint, phone, readScene } from "../session.mjs";
 
 const landscape = { width: phone.height, height: phone.width };
 
@@ -32,7 +32,37 @@ export async function run(session) {
       `a selected server at ${viewport.width} px`,
     );
   }
+  await reachButtons(session);
   return `nothing is hidden in ${count} views, in portrait and landscape`;
+}
+
+/** On a small phone the page scrolls, but the servers and the buttons that the text names are not covered. */
+async function reachButtons(session) {
+  const page = await session.newPage({ viewport: { width: 375, height: 667 } });
+  const check = async (what) => {
+    await page.evaluate(nextPaint);
+    session.checkEqual(await page.evaluate(findCoveredControls), [], `covered at 375 px in ${what}`);
+  };
+  for (const language of ["en", "zh-CN", "zh-TW"]) {
+    await load(page, `${session.playground}#scene=99&lang=${language}`);
+    await clickServer(page, 2);
+    await check(`the first example in ${language}`);
+    await load(page, `${session.playground}#show=10&screen=3&part=exercise&lang=${language}`);
+    await page.reload();
+    await page.waitForSelector(".task");
+    await check(`an exercise in ${language}`);
+    await clickAction(page, "split");
+    await check(`a split in ${language}`);
+  }
+  session.checkEqual(await page.textContent("[data-action=confirm]"), "立即分割", "the button that splits in zh-TW");
+}
+
+function findCoveredControls() {
+  const isCovered = (control) => {
+    const { x, y, width, height } = (control.querySelector("circle + circle") ?? control).getBoundingClientRect();
+    return [0.1, 0.9].some((share) => !control.contains(document.elementFromPoint(x + width / 2, y + height * share)));
+  };
+  return [...document.querySelectorAll(".actions button, .server")].filter(isCovered).map((one) => one.textContent);
 }
 
 function findHiddenParts(panel) {

@@ -1,4 +1,4 @@
-// Finishes a lesson with stored, blocked and damaged progress.
+// Finishes a lesson with stored, blocked and damaged progress, and with a reload between two answers.
 import { readFileSync } from "node:fs";
 import { clickAction, load } from "../session.mjs";
 
@@ -22,19 +22,27 @@ export async function run(session) {
 
   await page.evaluate((items) => Object.assign(localStorage, items), stored);
   session.checkEqual(await answerLesson3(2), ["Continue with lesson 3 ›", "✓ 2/3", "✓ 2/2"], "an unfinished lesson");
-  session.checkEqual(await answerLesson3(3), ["Continue with lesson 4 ›", "✓ 2/3", "✓ 2/2", "✓ 2/3"], "a finished one");
+  await load(page, `${session.playground}#show=3&part=questions`);
+  session.checkEqual(await page.textContent(".question .quiet"), "Question 3 of 3", "the question after a reload");
+  session.checkEqual(await answerLesson3(1), ["Continue with lesson 4 ›", "✓ 2/3", "✓ 2/2", "✓ 2/3"], "a finished one");
   const older = JSON.stringify({ done: { logs: { right: 1, of: 2 }, live: { right: 2, of: 2 } } });
   await page.evaluate(([key, value]) => localStorage.setItem(key, value), [Object.keys(stored)[0], older]);
   await page.reload();
   await page.waitForSelector(".cards");
-  const withNewQuestions = ["Continue with lesson 15 ›", "✓ 1/2 new material", "✓ 2/2"];
+  const withNewQuestions = ["Start lesson 1 ›", "✓ 1/2 new material", "✓ 2/2"];
   session.checkEqual(await readList(), withNewQuestions, "a finished lesson that has gained questions");
-  await clickAction(page, "forget");
+  for (const action of ["forget", "cancel", "forget"]) await clickAction(page, action);
+  session.checkEqual(await readList(), withNewQuestions, "the list before forgetting is confirmed");
+  await clickAction(page, "delete");
   session.checkEqual(await readList(), untouched, "the list after forgetting");
   session.checkEqual(await page.evaluate(() => localStorage.length), 0, "stored items after forgetting");
 
   await page.evaluate(([key]) => localStorage.setItem(key, "{"), Object.keys(stored));
-  session.checkEqual(await answerLesson3(3), ["Continue with lesson 4 ›", "✓ 2/3"], "damaged storage");
+  session.checkEqual(await answerLesson3(3), [...untouched, "✓ 2/3"], "damaged storage");
+
+  const outdated = JSON.stringify({ answers: { rounds: [9] } });
+  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [Object.keys(stored)[0], outdated]);
+  session.checkEqual(await answerLesson3(3), [...untouched, "✓ 2/3"], "an answer that no question offers");
 
   await page.addInitScript(() =>
     Object.defineProperty(globalThis, "localStorage", {
