@@ -42,7 +42,7 @@ const writeModeMask = 0o3;
  * Ancestor processes are ignored, because they often leave an unused pipe open.
  */
 export function hasPipeWriter(): boolean {
-  const pipe = linkOf("self", "0");
+  const pipe = linkOf("self", "fd/0");
   if (!pipe?.startsWith("pipe:")) return false;
   const ancestors = new Set<string>();
   for (let pid: string | undefined = String(process.pid); pid && pid !== "0"; pid = parentOf(pid)) ancestors.add(pid);
@@ -57,15 +57,14 @@ const shellPath = /\/(?:(?:a|ba|c|da|k|mk|tc|z)?sh|fish|pwsh|busybox)[\d.-]*$/;
  */
 export function isStdinRedirected(): boolean {
   const parent = String(process.ppid);
-  const parentInput = linkOf(parent, "0");
-  return (
-    parentInput !== undefined && parentInput !== linkOf("self", "0") && shellPath.test(linkOf(parent, "exe") ?? "")
-  );
+  if (!shellPath.test(linkOf(parent, "exe") ?? "")) return false;
+  const parentInput = linkOf(parent, "fd/0");
+  return parentInput !== undefined && parentInput !== linkOf("self", "fd/0");
 }
 
 function isWriterOf(pipe: string, pid: string): boolean {
   return entries(`/proc/${pid}/fd`).some((fd) => {
-    if (linkOf(pid, fd) !== pipe) return false;
+    if (linkOf(pid, `fd/${fd}`) !== pipe) return false;
     const flags = /^flags:\s*(\d+)/m.exec(textOf(`/proc/${pid}/fdinfo/${fd}`))?.[1] ?? "0";
     return (Number.parseInt(flags, 8) & writeModeMask) !== 0;
   });
@@ -93,9 +92,9 @@ function textOf(file: string): string {
   }
 }
 
-function linkOf(pid: string, fd: string): string | undefined {
+function linkOf(pid: string, name: string): string | undefined {
   try {
-    return readlinkSync(`/proc/${pid}/fd/${fd}`);
+    return readlinkSync(`/proc/${pid}/${name}`);
   } catch {
     return undefined;
   }
