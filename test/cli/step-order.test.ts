@@ -144,6 +144,7 @@ test.each([
 
 test.each([
   "--servers 3 --leader 3 --start 1,2",
+  "--servers 3 --leader 3 --start 1,2 --protocol etcd",
   "--servers 3 --leader 3 --fail 3 --start 1,2,3",
 ])("%s is refused, because the leader would begin without a quorum", async (flags) => {
   const { code, err } = await run(`simulate ${flags}`.split(" "));

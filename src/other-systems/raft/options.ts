@@ -45,6 +45,7 @@ export function optionsIn({ cluster }: Header): RaftOptions {
 export const raftExtension: ProtocolExtension<RaftOptions> = {
   schema,
   presets: ["etcd"],
+  needsQuorum: true,
   options: (data, { preset }) => {
     const options = optionsOf(data, preset);
     const [min, max] = options.electionTimeout;

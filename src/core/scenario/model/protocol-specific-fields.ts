@@ -14,6 +14,8 @@ export interface ProtocolExtension<Options> {
   options(written: unknown, cluster: Cluster): Options;
   /** A step runs one with `command: { name: argument }`. */
   readonly commands?: Readonly<Record<string, StepCommand>>;
+  /** Set if a leader needs a quorum of running servers, as in ZooKeeper. */
+  readonly needsQuorum?: true;
   /** The user is warned if a scenario uses one of these. */
   readonly ignores: readonly IgnorableField[];
 }
