@@ -50,6 +50,14 @@ test("the error does not ask for the zxid of a server that stays down", async ()
   expect(err).toMatch(/the zxid of S4 is not given.* --zxid 8,8,9,9,-\n/);
 });
 
+test("a guess does not decide a what-if either", async () => {
+  const article = "explain --zxid 8,8,-,7,- --leader 3 --fail 3,5";
+  const { code, err } = await runOn(`${article} --what-if 5.up`);
+  expect([code, err]).toEqual([2, expect.stringMatching(/the zxid of S5 is not given.* --zxid 8,8,-,7,8\n/)]);
+  expect((await runOn(`${article} --what-if 5.up,5.zxid=8`)).out).toContain("S5 would lead");
+  expect(unwrap((await runOn(`${article} --why-not 5`)).out)).not.toContain("if it had not failed.");
+});
+
 test("a saved run remembers which zxid is a guess", async () => {
   const { out: trace } = await runOn("simulate --zxid 5,7,- --down 2,3 --json");
   const { code, err } = await runOn("simulate - --then --start 2+3", trace);
