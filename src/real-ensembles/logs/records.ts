@@ -39,8 +39,12 @@ export interface LoggedVote {
 
 /** The meaning of a log line, such as "an election starts", independent of its wording in ZooKeeper 3.4 to 3.10. */
 export type Entry =
-  /** The process starts ("Starting quorum peer"). `isInferred` is set if the start was inferred from other lines. */
-  | { readonly kind: "start"; readonly isInferred?: true }
+  /**
+   * The process starts ("Starting quorum peer").
+   * - `isInferred` is set if the start was inferred from other lines.
+   * - `hasFailed` is set if those lines show that the process never became a quorum peer.
+   */
+  | { readonly kind: "start"; readonly isInferred?: true; readonly hasFailed?: true }
   /**
    * An election starts: "New election. My id = 1, proposed zxid=0x0".
    * - `zxid` is null if the log shows only the state LOOKING.

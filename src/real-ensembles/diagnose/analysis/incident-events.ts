@@ -95,10 +95,7 @@ export function listEvents(steps: readonly Step[], states: ServerStates): Incide
 
 /** A step that a server repeats is listed once, at its first time. */
 function countRepeats(steps: readonly Step[]): CountedStep[] {
-  const groups = groupBy(steps, ({ kind, sids, change }) => {
-    const beginsToLead = kind === "serving" && change.isLeader;
-    return `${kind} ${sids} ${beginsToLead}`;
-  });
+  const groups = groupBy(steps, ({ kind, sids, change }) => `${kind} ${sids} ${change.isLeader}`);
   return groups.map((repeats) => ({ ...repeats[0], count: repeats.length }));
 }
 

@@ -7,7 +7,12 @@ import { Members } from "../../logs/membership/members.ts";
 import { nonMemberVotePatterns, smallerIdPattern } from "../../logs/patterns/connection-errors.ts";
 import { electionPatterns } from "../../logs/patterns/election-messages.ts";
 import { departurePatterns } from "../../logs/patterns/replication-errors.ts";
-import { abortedPattern, ensembleIdentityPatterns, hierarchicalPattern } from "../../logs/patterns/startup-errors.ts";
+import {
+  abortedPattern,
+  ensembleIdentityPatterns,
+  hierarchicalPattern,
+  invalidConfigPattern,
+} from "../../logs/patterns/startup-errors.ts";
 import type { LogSource, ReadOptions } from "../../logs/read/read-log.ts";
 import type { LogRecord } from "../../logs/records.ts";
 import { LastLines } from "../../logs/server-states/last-lines.ts";
@@ -61,6 +66,7 @@ export async function openLogs(
     ...departurePatterns,
     smallerIdPattern,
     abortedPattern,
+    invalidConfigPattern,
     hierarchicalPattern,
   ];
   let lacksRoles = false;

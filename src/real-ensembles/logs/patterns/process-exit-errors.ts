@@ -123,3 +123,6 @@ export const exitErrorPatterns: readonly Pattern[] = [
   // A "Caused by:" line of a stack trace. If a trace has several, the root cause comes last.
   defineFailure("caused-by", ["Caused by: "], /^Caused by: (?<cause>(?:[\w$]+\.)+[\w$]+(?:: .*)?)$/),
 ];
+
+/** A new process has failed before ZooKeeper's logging began. Such a line may have no time of its own. */
+export const launchErrors: ReadonlySet<string> = new Set(["no-jvm", "script-failed"]);

@@ -41,6 +41,8 @@ export interface LoggedChange extends StateChange {
   last: LogPoint;
   /** Before 3.6, a log may not show the end of a synchronization, so the server may have been serving. */
   isDoubtful: boolean;
+  /** Set on a stop that a failed start has followed. */
+  isProven?: true;
 }
 
 /** Server `by` received nothing from its leader, or from `follower`, within syncLimit or initLimit. */
@@ -92,6 +94,12 @@ export class StateRecorder {
     // The configuration is logged before the start, by the next process.
     if (!server || isBeforeStart(entry)) return;
     if (isFromSecondProcess(record, server)) return;
+    if (entry.kind === "start" && entry.hasFailed) this.#recordFailedStart(record, server);
+    else this.#recordOwnLine(record, server);
+  }
+
+  #recordOwnLine(record: LogRecord, server: RecordedServer): void {
+    const { sid, entry } = record;
     if (entry.kind === "start" && entry.isInferred) forgetLooking(server);
     this.#firstMs ??= record.ms;
     if (server.changes.length <= 1) this.#inferFirstRole(record, server);
@@ -110,7 +118,7 @@ export class StateRecorder {
     const changes = this.servers.get(sid)?.changes ?? [];
     // Without a later start, a refusal may also come from a wrong address or a firewall.
     const final = changes.at(-1);
-    return final?.state === "down" && final.bound === "latest" ? changes.slice(0, -1) : changes;
+    return final?.state === "down" && final.bound === "latest" && !final.isProven ? changes.slice(0, -1) : changes;
   }
 
   addFollowerTimeout(follower: number, record: LogRecord): void {
@@ -162,8 +170,15 @@ export class StateRecorder {
     if (!server || !current || current.state === "running" || current.state === "down") return;
     if (record.entry.kind === "broken") this.#change(sid, server, record, down);
     // A server that does not serve logs often, so its last line is closer to the stop than a later refusal.
-    else if (current.state === "serving") this.#change(sid, server, record, { state: "down", bound: "latest" });
+    else if (current.state === "serving") this.#change(sid, server, record, downByNow);
     else this.#change(sid, server, current.last, { state: "down", bound: "earliest" });
+  }
+
+  /** The new process never takes part. It only shows that the old one has ended by now. */
+  #recordFailedStart(record: LogRecord, server: RecordedServer): void {
+    if (server.changes.at(-1)?.state !== "down") this.#change(record.sid, server, record, downByNow);
+    const stop = server.changes.at(-1);
+    if (stop) stop.isProven = true;
   }
 
   /** A peer can begin the next election before its RecvWorker thread logs the disconnect, which dates the stop. */
@@ -254,6 +269,7 @@ const running: ShownState = { state: "running" };
 const starting: ShownState = { state: "starting" };
 const looking: ShownState = { state: "looking" };
 const down: ShownState = { state: "down" };
+const downByNow: ShownState = { state: "down", bound: "latest" };
 const joining: ShownState = { state: "synchronizing" };
 const elected: ShownState = { state: "synchronizing", isLeader: true };
 const following: ShownState = { state: "serving" };
