@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
-import { follows, leads, rejoins, starts } from "../../support/ensemble-logs.ts";
-import type { LogEntry } from "../../support/log-builder.ts";
+import { broken, follows, leads, rejoins, starts } from "../../support/ensemble-logs.ts";
+import { type LogEntry, notificationEntry } from "../../support/log-builder.ts";
 import { works } from "../../support/long-logs.ts";
 import { logsOf } from "../../support/small-ensembles.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
@@ -94,4 +94,39 @@ test("an old series of another server is told apart from today's", async () => {
 test("a later note does not replace an earlier loop", async () => {
   const log = follower(1, 60, 120, 180, day, day + 5, day + 10);
   expect(await seriesIn({ 1: log })).toEqual(["resolved S1: 4 starts", "note S1: 3 starts"]);
+});
+
+describe("restarts that are minutes apart", () => {
+  const every = (seconds: number, count: number) => Array.from({ length: count }, (_, at) => seconds * (at + 1));
+  const logsWith = (times: number[]) => ({ 1: follower(1, ...times), 3: leaderUntil(Math.max(...times) + 5) });
+
+  test.each([
+    [every(900, 3), "note"],
+    [every(301, 9), "note"],
+    [every(301, 10), "error"],
+    [every(299, 3), "error"],
+    [[900, 1800, 1860, 2700], "error"],
+  ])("at %j s are a(n) %s", async (times, severity) => {
+    expect(await seriesIn(logsWith(times))).toEqual([`${severity} S1: ${times.length + 1} starts`]);
+  });
+
+  test("are a note if all servers restart in turn, four times", async () => {
+    const logOf = (sid: number) => [...follower(sid, ...every(600, 4).map((at) => at + 30 * sid)), works(2500)];
+    expect(await seriesIn({ 1: logOf(1), 2: logOf(2) })).toEqual(["note S1,2: 10 starts"]);
+  });
+
+  test("are an error if each run was short, and a slow supervisor restarts the server", async () => {
+    const leader = [starts(0, 3), ...leads(0, 3), ...[30, 930, 1830].map((at) => broken(at, 1, 3)), works(2705)];
+    const own = [0, 900, 1800, 2700].flatMap((at) => [starts(at, 1), ...rejoins(at, 1, 3)]);
+    const votes = [900, 1800].map((at) => notificationEntry(at, 1));
+    const logs = { 1: own, 3: [...leader, ...votes].sort(([a], [b]) => a - b) };
+    expect(await seriesIn(logs)).toEqual(["error S1: 4 starts"]);
+  });
+
+  test("are no note if the input shows a kill", async () => {
+    const dmesg = "Out of memory: Killed process 4242 (java) total-vm:4000000kB, anon-rss:2000000kB\n";
+    const { findings, explained } = await diagnoseFiles({ ...logsOf(logsWith(every(900, 3))), "dmesg.txt": dmesg });
+    expect(findings.map(({ kind }) => kind)).toContain("killed");
+    expect([...findings, ...explained].find(({ kind }) => kind === "stopped-outside")?.severity).toBe("error");
+  });
 });
