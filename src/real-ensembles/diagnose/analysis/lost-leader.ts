@@ -3,16 +3,20 @@
  * times out. Comparing the two sides tells a network partition from a leader that went silent.
  */
 
-import { sidsOf } from "../../../core/lists.ts";
+import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
+import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
 import type { Evidence, Finding } from "../model/finding.ts";
-import type { Occurrence } from "../model/occurrence.ts";
+import { msOf, type Occurrence } from "../model/occurrence.ts";
 import { parseSyncedSids } from "../parse/java-errors.ts";
 
 /** With at most this many ticks, even healthy followers may time out. */
 const shortSyncLimit = 2;
+
+/** A leader notices within two usual ticks that a follower has stopped. */
+const noticeStopMs = 4000;
 
 /** The leader `sid` stepped down, because too few followers were in sync with it. */
 interface QuorumLoss extends Occurrence {
@@ -126,8 +130,21 @@ function toLeaderSilentFinding(timeouts: readonly Timeout[], losses: readonly Qu
 }
 
 function toQuorumLostFinding(loss: QuorumLoss, facts: Facts): Finding {
-  const detail = { kind: "quorum-lost", synced: loss.synced, need: quorumSize(facts), late: loss.late } as const;
-  return findingFromLogs("warning", [loss.sid], [loss], detail);
+  const { sid, synced, late, first, last } = loss;
+  const followers = facts.states.sids.filter((other) => other !== sid);
+  const stopped = findStopsBefore([msOf(first), msOf(last)], followers, facts);
+  const detail = { kind: "quorum-lost", synced, need: quorumSize(facts), late } as const;
+  return findingFromLogs("warning", [sid], [loss], { ...detail, ...(stopped.length > 0 && { stopped }) });
+}
+
+/** The voters among `sids` that stopped just before these times. Empty unless each time has such a stop. */
+export function findStopsBefore(times: readonly number[], sids: readonly number[], facts: Facts): number[] {
+  const stops = times.map((ms) => {
+    const voters = sids.filter((sid) => facts.membersAt(ms).participants.includes(sid));
+    const span = { from: ms - noticeStopMs, to: ms + outOfOrderMs };
+    return voters.filter((sid) => facts.states.changesWithin(sid, span).some(({ state }) => state === "down"));
+  });
+  return stops.every(({ length }) => length > 0) ? sortUnique(stops.flat()) : [];
 }
 
 /** Looks only at the first configuration that sets syncLimit. */

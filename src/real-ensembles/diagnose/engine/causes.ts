@@ -13,7 +13,7 @@ export interface LinkedFindings {
 }
 
 /** `leader` is the server that leads at the end of the logs, if any. */
-type Ensemble = Pick<CauseContext, "leader" | "servers">;
+type Ensemble = Pick<CauseContext, "leader" | "servers" | "states">;
 
 export function separateCausesFromEffects(
   findings: readonly Finding[],

@@ -241,3 +241,7 @@ export const serverListFile = "zoo.cfg (or to its dynamicConfigFile, if it sets 
 /** Follows every advice to run reconfig. */
 export const reconfigNeeds =
   "A reconfiguration needs reconfigEnabled=true on all servers, and write permission on /zookeeper/config. By default, only the super user has that (zookeeper.DigestAuthenticationProvider.superDigest).";
+
+export function findWhyStopped(sids: readonly number[], names: Names): string {
+  return `Check systemd, Kubernetes or the kernel's log for why ${names.of(sids)} stopped.`;
+}

@@ -211,3 +211,7 @@ export const serverListFile = "zoo.cfg（如果设置了 dynamicConfigFile，则
 
 export const reconfigNeeds =
   "重新配置需要所有服务器都设置 reconfigEnabled=true，还需要 /zookeeper/config 的写权限。默认只有超级用户有该权限（zookeeper.DigestAuthenticationProvider.superDigest）。";
+
+export function findWhyStopped(sids: readonly number[], names: Names): string {
+  return `请到 systemd、Kubernetes 或内核的日志中查找${names.affected(sids)}停止的原因。`;
+}

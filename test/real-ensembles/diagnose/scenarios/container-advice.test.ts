@@ -231,7 +231,8 @@ describe("that no server serves", () => {
   test("is not claimed while a server leads", () => {
     const linked = { causes: [], explained: samples.filter(({ kind }) => kind === "not-serving").slice(0, 1) };
     const causesWith = (leader: number | null) =>
-      revealOutage(linked, () => true, { leader, servers: new Servers() }, rules).causes;
+      revealOutage(linked, () => true, { leader, servers: new Servers(), states: { stateAt: () => "unknown" } }, rules)
+        .causes;
     expect(causesWith(null)).toHaveLength(1);
     expect(causesWith(3)).toEqual([]);
   });

@@ -99,7 +99,11 @@ export function checkProblemIsReported(errors: readonly Finding[], others: reado
   const some = fc.array(fc.constantFrom(...others), { minLength: 1, maxLength: 4 });
   const property = fc.property(fc.constantFrom(...errors), some, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
     const findings = [first, ...rest].map((one) => ({ ...one }));
-    const { causes, explained } = separateCausesFromEffects(findings, { leader, servers: new Servers() }, rules);
+    const { causes, explained } = separateCausesFromEffects(
+      findings,
+      { leader, servers: new Servers(), states: { stateAt: () => "unknown" } },
+      rules,
+    );
     return causes.some(({ severity }) => severity !== "note") && causes.length + explained.length === findings.length;
   });
   fc.assert(property, { numRuns });

@@ -23,6 +23,8 @@ export type ReplicationDetail =
       readonly need: number;
       /** Whether the leader dropped followers that did not acknowledge a write in time. */
       readonly late: boolean;
+      /** Present if these followers had just stopped. */
+      readonly stopped?: readonly number[];
     }
   | {
       readonly kind: "cannot-follow";

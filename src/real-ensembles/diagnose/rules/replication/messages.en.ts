@@ -4,7 +4,7 @@ import { type Advice, advice, command, setting } from "../../messages/advice.ts"
 import type { Known, Messages } from "../../messages/catalog.ts";
 import { chooseFollowFix } from "../../messages/connection-fix.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
-import { repetition, verb } from "../../messages/phrases.en.ts";
+import { findWhyStopped, repetition, verb } from "../../messages/phrases.en.ts";
 import { joinWithNewFolders, repairData } from "../../messages/procedures.en.ts";
 import { findStuckFollowers } from "../../messages/restart-fix.ts";
 import {
@@ -231,9 +231,11 @@ export const messages = {
     },
     effect: ({ sids }, names) =>
       `${names.subject(sids[0])} steps down, and serves no clients until it leads or follows again.`,
-    fix: ({ late }) =>
-      late
+    fix: ({ late, stopped }, names) => {
+      if (stopped) return findWhyStopped(stopped, names);
+      return late
         ? "The followers did not acknowledge writes within the syncLimit timeout. Check the followers' disks and the network."
-        : "Check the followers' logs to see why they disconnected. Possible reasons are a shutdown, long GC pauses, network problems, or a syncLimit that is too small.",
+        : "Check the followers' logs to see why they disconnected. Possible reasons are a shutdown, long GC pauses, network problems, or a syncLimit that is too small.";
+    },
   },
 } satisfies Partial<Messages>;

@@ -4,7 +4,7 @@ import { type Advice, advice, command, setting } from "../../messages/advice.ts"
 import type { Known, Messages } from "../../messages/catalog.ts";
 import { chooseFollowFix } from "../../messages/connection-fix.ts";
 import { type Names, serverKey } from "../../messages/names.ts";
-import { reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
+import { findWhyStopped, reasonSuffix, repetition } from "../../messages/phrases.zh-CN.ts";
 import { joinWithNewFolders, repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import { findStuckFollowers } from "../../messages/restart-fix.ts";
 import { askMode, findNewestData } from "../../messages/steps.zh-CN.ts";
@@ -206,9 +206,11 @@ export const messages = {
       `${names.leader(sids[0])} 失去了过半的跟随者${reasonSuffix(syncedText(names, synced, sids[0]))}。`,
     effect: ({ sids }, names) =>
       `${names.subject(sids[0])}不再担任 Leader，在重新当选或跟随新的 Leader 之前不为客户端提供服务。`,
-    fix: ({ late }) =>
-      late
+    fix: ({ late, stopped }, names) => {
+      if (stopped) return findWhyStopped(stopped, names);
+      return late
         ? "跟随者没有在 syncLimit 个 tick 内确认写入：检查跟随者的磁盘和网络是否太慢。"
-        : "在跟随者的日志中查明断开的原因，可能是停机、长时间停顿（GC）、网络，或 syncLimit 太小。",
+        : "在跟随者的日志中查明断开的原因，可能是停机、长时间停顿（GC）、网络，或 syncLimit 太小。";
+    },
   },
 } satisfies Partial<Messages>;

@@ -1,9 +1,10 @@
 import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
+import { outOfOrderMs } from "../../../logs/server-states/timed-record.ts";
 import { isSoonAfter, occurredOnce, repeatedElectionsCause } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
-import type { Rule } from "../../engine/rule.ts";
+import type { CauseContext, Rule } from "../../engine/rule.ts";
 import { findingsOf } from "../../facts/facts.ts";
-import { includesAll, isAmong } from "../../model/finding.ts";
+import { type Finding, includesAll, isAmong } from "../../model/finding.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {
   kind: "quorum-lost",
@@ -25,7 +26,8 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
     {
       kind: "leader-silent",
       because: "The followers report the same event.",
-      when: (effect, cause) => cause.leader !== null && cause.leader === effect.sids[0],
+      when: (effect, cause, { states }) =>
+        cause.leader === null ? followsOwnSilence(effect, states) : cause.leader === effect.sids[0],
     },
     {
       kind: "paused",
@@ -53,3 +55,9 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
     },
   ],
 };
+
+/** A leader that resumes after a pause finds that its followers have left. */
+function followsOwnSilence({ sids: [sid], first, last }: Finding, states: CauseContext["states"]): boolean {
+  if (sid === undefined) return false;
+  return [first, last].every((line) => states.stateAt(sid, (line?.ms ?? 0) - outOfOrderMs) === "silent");
+}
