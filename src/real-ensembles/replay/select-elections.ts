@@ -52,6 +52,8 @@ function keepsLeader({ before, after }: Segment): boolean {
  */
 export class SelectedElections implements ElectionListener {
   elections = 0;
+  /** The last election that the filter has selected. */
+  chosen: ElectionSummary | undefined;
   readonly #filter: ElectionFilter;
   readonly #onDivergence: (divergence: Divergence) => void;
   #kept: Segment[] = [];
@@ -92,7 +94,9 @@ export class SelectedElections implements ElectionListener {
     }
     this.elections++;
     if (this.#filter) {
-      if (this.#filter(summary)) this.#kept.push(segment);
+      if (!this.#filter(summary)) return;
+      this.chosen = summary;
+      this.#kept.push(segment);
       return;
     }
     if (summary.outcome.kind === "elected") this.#kept = [segment];

@@ -59,7 +59,7 @@ export async function openLogsAsSource(
   const { logs } = await openLogFiles(names, { command: "explain", firstLogChunks }, context, listener);
   if (logs.standaloneRecords.length > 0 || logs.logged.size === 0) return { standalone: logs.standaloneRecords };
   const lines: AnyLine[] = [];
-  const { shown, elections, outdated } = await traceElections(
+  const { shown, elections, chosen, outdated } = await traceElections(
     logs,
     createElectionFilter({ election }, 0),
     (line) => lines.push(line),
@@ -70,7 +70,7 @@ export async function openLogsAsSource(
   if (outdated) listener.notify({ kind: "outdated-leader", ...outdated });
   const name = names.join(" ");
   return {
-    source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines) },
+    source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines), election: chosen },
     elections: { shown, total: elections },
   };
 }

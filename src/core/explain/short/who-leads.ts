@@ -40,6 +40,13 @@ export function findAnswerStatements(answer: Answer, timeline: Timeline): Answer
   return [...statements, ...summarizeEndedOverlaps(timeline)];
 }
 
+/** For an election that the logs outlast. Its trace may end before an overlap does, so that length is unknown. */
+export function findPastOverlaps(timeline: Timeline): AnswerStatement[] {
+  const open = timeline.overlaps.find(({ ended }) => !ended);
+  if (!open) return summarizeEndedOverlaps(timeline);
+  return [{ ...describeOverlap(open), isOver: true, isTimed: false, events: open.events }];
+}
+
 /** If several sets of servers were LEADING together, only the set with the longest total time is reported. */
 function summarizeEndedOverlaps({ overlaps }: Timeline): AnswerStatement[] {
   const totals = new Map<string, TwoLeadersClaim & Proven>();

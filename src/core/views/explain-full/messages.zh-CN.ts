@@ -117,15 +117,28 @@ export const messages: ExplainMessages = {
   paragraph: frame.sentences,
   sentence: (text) => `${text}。`,
 
-  leads: (winner, by, inOffice) => {
+  leads: (winner, by, standing) => {
     const { leader, support, supporters } = winner;
-    const who = `S${leader} ${inOffice ? "当选 Leader" : "赢得选举"}`;
+    const who = `S${leader} ${standing === "leads" ? "当选 Leader" : "赢得选举"}`;
     if (supporters.length === 0) return `${who}；trace 中没有投给它的选票。`;
     const count = `${who}：${votedText(winner)}`;
     if (support.guessed && (by === null || by === "only")) return `${count}（以日志所示为限）。`;
     if (!isQuorum(support)) return `${count}，但 trace 中看不出它得票过半。${whyNoQuorumIsSeen}`;
     if (by === null) return `${count}；trace 中的投票过程不全，看不出它为什么胜出。`;
     return by === "only" ? `${count}；除它之外没有可投的服务器。` : `${count}。${whyBest(winner, by)}。`;
+  },
+  logged: {
+    looked: (number, groups) => {
+      if (groups.length === 0) return `第 ${number} 次选举中，没有服务器寻找 Leader。`;
+      const who = groups.map(({ sids, because }) => `${servers(sids)}${because === "" ? " " : `（${because}）`}`);
+      return `第 ${number} 次选举中，${who.join("和 ")}曾寻找 Leader。`;
+    },
+    elected: (leaders) =>
+      `${servers(leaders)} ${leaders.length === 1 ? "赢得选举" : "都赢得了选举，同时担任过 Leader"}。`,
+    handedOver: (leader) => `成员变更时由 S${leader} 接任。`,
+    joined: (sids, leader) => `${servers(sids)} 跟随了当时已有的 Leader S${leader}。`,
+    unknownLeader: (sids) => `${servers(sids)} 跟随了一个 Leader，日志中看不出是谁。`,
+    foundNone: () => "最终没有找到。",
   },
   noQuorumAtEnd: "trace 结束时，看不出有得到过半支持的 Leader。",
   leadsAgain: (leader, told) => `S${leader} 是 Leader：它得知 ${servers(told)} 已在跟随它。`,

@@ -3,6 +3,7 @@ import { filterExplanation, includesSelectedServer, roundOf, stepNumbers } from 
 import { groupBy, sidsOf, sortUnique } from "../../lists.ts";
 import { createMessageLookup } from "../../messages/languages.ts";
 import { electionTableMessagesOf, type TableMessages } from "../../messages/translations.ts";
+import type { LoggedElection } from "../../protocol-service.ts";
 import type { Block } from "../../render/document.ts";
 import { buildHeadingBlock } from "../../render/headings.ts";
 import type { Symbols } from "../../render/style.ts";
@@ -10,6 +11,7 @@ import { formatServerRanges } from "../../text/format-lists.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import type { ExplanationSelection } from "./context.ts";
+import { describeLoggedElection, hasLosers, isOpen } from "./logged-election.ts";
 import type { ExplainMessages } from "./messages.en.ts";
 import * as en from "./messages.en.ts";
 import * as zh from "./messages.zh-CN.ts";
@@ -25,6 +27,7 @@ export function renderFullExplanation(
   messages: TableMessages,
   explainMessages: ExplainMessages,
   signs: Symbols,
+  election?: LoggedElection,
 ): Block[] {
   const { parts } = explanation;
   const sectionBlocks = dropRepeatedNotes(
@@ -34,13 +37,17 @@ export function renderFullExplanation(
   if (selection.round !== undefined && sectionBlocks.length === 0)
     sectionBlocks.push({ kind: "line", text: explainMessages.emptyRound(findRounds(explanation, selection)) });
   if (selection.round !== undefined) return isCut(explanation) ? [...sectionBlocks, ...unknown] : sectionBlocks;
+  const { answer } = explanation;
+  const opening = election ? describeLoggedElection(election, answer, messages, explainMessages) : [];
+  if (!election || isOpen(election)) opening.push(renderHeadline(explanation, explainMessages));
+  const showsLosers = !election || hasLosers(election, answer);
   return [
-    { kind: "line", text: renderHeadline(explanation, explainMessages), tone: "strong" },
+    { kind: "line", text: explainMessages.paragraph(opening), tone: "strong" },
     ...renderWipedWinner(explanation, messages),
     ...fateBlocks(explanation, explainMessages, messages),
     ...expectedBlocks(explanation, messages),
     ...sectionBlocks,
-    ...renderLosers(explanation, selection, messages, explainMessages),
+    ...(showsLosers ? renderLosers(explanation, selection, messages, explainMessages) : []),
     ...unknown,
     ...(selection.source ? notificationPathBlocks(explainMessages) : []),
   ];

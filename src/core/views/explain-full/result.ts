@@ -9,18 +9,12 @@ import { condenseThreshold } from "../../trace/cluster/servers.ts";
 import { hasEpoch, shortZxid } from "../../zxid.ts";
 import { chooseVoteNotation, toRoundVoteText } from "../notation.ts";
 import { factsOfKind, formatComparedNumbers, formatComparison } from "./context.ts";
-import type { ExplainMessages } from "./messages.en.ts";
+import type { ExplainMessages, WinnerStanding } from "./messages.en.ts";
 
 export function describeAnswer(answer: Answer, explainMessages: ExplainMessages, parts: readonly Part[] = []): string {
   switch (answer.kind) {
     case "elected": {
-      const { leader, support, supporters, field, vote, by, inOffice } = answer;
-      const zxid = shortZxid(vote.zxid);
-      const { sids: voters, support: voted } = findWinnerVoters(answer);
-      const winner = { leader, support, supporters, voters, voted, field, zxid, isSplit: hasEpoch(vote.zxid) };
-      const isPast = answer.formerVoters !== undefined;
-      const comparesAllUp = field.everybody && !field.down && !field.mayBeUp;
-      const election = explainMessages.leads({ ...winner, epoch: vote.peerEpoch, isPast, comparesAllUp }, by, inOffice);
+      const election = describeWinner(answer, answer.inOffice ? "leads" : "is-elected", explainMessages);
       return answer.lostQuorum ? explainMessages.paragraph([explainMessages.noQuorumAtEnd, election]) : election;
     }
     case "reported":
@@ -32,6 +26,20 @@ export function describeAnswer(answer: Answer, explainMessages: ExplainMessages,
     case "none":
       return describeNoLeader(answer, parts, explainMessages);
   }
+}
+
+export function describeWinner(
+  answer: Extract<Answer, { kind: "elected" }>,
+  standing: WinnerStanding,
+  explainMessages: ExplainMessages,
+): string {
+  const { leader, support, supporters, field, vote, by } = answer;
+  const zxid = shortZxid(vote.zxid);
+  const { sids: voters, support: voted } = findWinnerVoters(answer);
+  const winner = { leader, support, supporters, voters, voted, field, zxid, isSplit: hasEpoch(vote.zxid) };
+  const isPast = standing === "was-elected" || answer.formerVoters !== undefined;
+  const comparesAllUp = field.everybody && !field.down && !field.mayBeUp;
+  return explainMessages.leads({ ...winner, epoch: vote.peerEpoch, isPast, comparesAllUp }, by, standing);
 }
 
 /** Too few running servers explain any count of votes, so that reason comes before the votes. */

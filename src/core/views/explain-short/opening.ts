@@ -1,9 +1,13 @@
-import type { AnswerStatement } from "../../explain/short/who-leads.ts";
+import type { Answer } from "../../explain/explanation.ts";
+import { type AnswerStatement, findAnswerStatements, findPastOverlaps } from "../../explain/short/who-leads.ts";
 import { countHeadlineLosses } from "../../explain/short/writes.ts";
 import { findWipedWinner } from "../../explain/wiped-winner.ts";
 import { createLookupWithProgram, type Language } from "../../messages/languages.ts";
-import { electionTableMessagesOf } from "../../messages/translations.ts";
+import { electionTableMessagesOf, tableMessagesOf } from "../../messages/translations.ts";
+import type { LoggedElection } from "../../protocol-service.ts";
+import { timelineOf } from "../../timeline/timeline.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { describeLoggedElection, isOpen } from "../explain-full/logged-election.ts";
 import { explainMessagesOf } from "../explain-full/render.ts";
 import { describeAnswer } from "../explain-full/result.ts";
 import * as en from "./messages.en.ts";
@@ -11,22 +15,33 @@ import * as zh from "./messages.zh-CN.ts";
 
 export const shortExplanationMessagesOf = createLookupWithProgram({ en, "zh-CN": zh });
 
+interface Opening {
+  readonly statements: readonly AnswerStatement[];
+  readonly sentences: string[];
+}
+
 /** The sentences of `explain --brief`, with which the short explanation opens too. Lost writes come first. */
 export function renderOpening(
-  statements: readonly AnswerStatement[],
+  answer: Answer,
   view: ZooKeeperView,
   language: Language,
-): string[] {
+  election: LoggedElection | undefined,
+): Opening {
+  const timeline = timelineOf(view);
+  const statements =
+    election && !isOpen(election) ? findPastOverlaps(timeline) : findAnswerStatements(answer, timeline);
   const table = electionTableMessagesOf(language);
   const sentences: string[] = [];
   const lost = countHeadlineLosses(view);
   if (lost) sentences.push(table.ends(table.lostWrites(lost)));
+  if (election)
+    sentences.push(...describeLoggedElection(election, answer, tableMessagesOf(language), explainMessagesOf(language)));
   for (const statement of statements) {
     if (statement.kind !== "last-seen") sentences.push(renderAnswerStatement(statement, language));
   }
   const wipedWinner = findWipedWinner(view);
   if (wipedWinner) sentences.push(table.wipedWinner(wipedWinner));
-  return sentences;
+  return { statements, sentences };
 }
 
 export function renderAnswerStatement(statement: AnswerStatement, language: Language): string {
