@@ -33,9 +33,10 @@ const wordsByStep: Readonly<Record<string, StepWords>> = {
   },
   write: {
     fields: "写入 寫入",
-    synonyms: "writes commit propose transaction transactions txn 写 寫",
+    synonyms: "writes commit transaction transactions txn 写 寫",
     isOnlyForPrompts: true,
   },
+  propose: { synonyms: "proposes proposal 提议 提議 提案", isOnlyForPrompts: true },
 };
 
 /** These words are simulated as a crash too, but ask for an orderly stop. */

@@ -93,6 +93,7 @@ const values: Record<string, string> = {
   "--resume": "2",
   "--partition": "1/2",
   "--write": "1",
+  "--propose": "1",
   "--wipe": "2",
   "--members": "1,2",
   "--seed": "7",
@@ -145,7 +146,7 @@ const harmless: readonly RegExp[] = [
   // The scenario has no randomness.
   /^\w+ --seed /,
   // `check` tries every order of messages, however long the timers are. These steps do not change its election.
-  /^check --(set|heal|write) /,
+  /^check --(set|heal|write|propose) /,
   // The shortest counterexample needs no fault.
   /^check --faults \S+ with --counterexample/,
   // Either filter removes the only finding.

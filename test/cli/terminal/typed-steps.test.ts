@@ -28,6 +28,8 @@ test.each([
   ["partition 1/5", "--partition 1/5"],
   ["隔离1；恢复网络", "--partition 1 --heal"],
   ["写入2条", "--write 2"],
+  ["propose; fail 5", "--propose 1 --fail 5"],
+  ["提议2条", "--propose 2"],
   ["寫入 2 筆資料", "--write 2"],
 ])("%s is taken", async (line, steps) => {
   expect((await type([line])).steps).toBe(steps);

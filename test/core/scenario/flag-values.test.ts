@@ -166,6 +166,7 @@ describe("a cluster as flags", () => {
     "--servers 3 --latency 0-1",
     "--servers 3 --start 1+2,3 --pause 1 --resume 1",
     "--servers 3 --start 1 --write 2 --start 2",
+    "--servers 3 --leader 3 --propose 2 --fail 3 --write 1",
     "--servers 3 --partition 1,2/3 --start 1+2+3 --heal",
     "--servers 3 --fail 3 --wipe 3",
     "--servers 3 --zxid 8,8,7 --fail 3",

@@ -1,5 +1,6 @@
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import type { LocatedError } from "../../errors/input-error.ts";
+import { isMapping } from "../../formats/object-type-guards.ts";
 import type { Description, PlannedDescription, ValidationIssue } from "../model/description.ts";
 import { findNotice } from "../model/import-notice.ts";
 import { spellOutSids } from "../model/server-names.ts";
@@ -98,7 +99,7 @@ function suggestStops(option: string, steps: readonly WrittenStep[], issues: rea
 
 function formatStepFlag({ kind, flag, targets, sides, fields }: WrittenStep): string {
   if (kind === "heal") return "--heal";
-  if (kind === "write") return `--write ${fields.write}`;
+  if (kind === "write") return `--${flag} ${isMapping(fields.write) ? fields.write.n : fields.write}`;
   if (kind === "partition") return `--partition ${spellOutSids(sides.join("/"))}`;
   return `--${flag} ${targets.join(flag === "start" ? "+" : ",")}`;
 }

@@ -1,5 +1,12 @@
 import { findBySynonym, listSynonyms } from "../../errors/did-you-mean.ts";
-import { parseSidList, parseStepFlag, type StepFlag, stepFlags, toAsciiPunctuation } from "./parse-flags.ts";
+import {
+  countsWrites,
+  parseSidList,
+  parseStepFlag,
+  type StepFlag,
+  stepFlags,
+  toAsciiPunctuation,
+} from "./parse-flags.ts";
 
 type Flag = StepFlag["flag"];
 
@@ -87,7 +94,7 @@ function trimValue(text: string): string {
 
 /** Replaces the words between servers with the flag's signs. */
 function toStep(flag: Flag, value: string, isValueFirst: boolean): TypedStep {
-  if (flag === "write")
+  if (countsWrites(flag))
     return { flag, text: value.replace(/ ?(?:次|[条條个個笔筆](?:数据|資料|记录|記錄)?)$/, "") || "1" };
   const sides = flag === "partition" ? value.replace(betweenSides, "/") : value;
   const list = sides
