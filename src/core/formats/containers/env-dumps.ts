@@ -1,5 +1,6 @@
 import { splitLines } from "../../text/line-and-column.ts";
-import { type ShellText, splitCommands, unquote } from "../shell-syntax.ts";
+import { evaluateVariables } from "../shell-commands.ts";
+import { type ShellText, splitCommands } from "../shell-syntax.ts";
 import { parseAssignments } from "../shell-variables.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer } from "./entrypoint.ts";
@@ -11,7 +12,7 @@ type NamedVariable = Variable & { readonly name: string };
 /** Reads output such as that of `env` or `docker inspect`. Returns only the servers that have a server list. */
 export function parseEnvDumps(shell: ShellText): ComposeServer[] {
   const groups: Map<string, Variable>[] = [];
-  for (const { name, value, line } of listVariables(shell)) {
+  for (const { name, value, line } of shell.isScript ? listAssigned(shell) : listPrinted(shell)) {
     // The output of `$(hostname)` is not known.
     if (!/^(?:ZOO|ZOOKEEPER)_/.test(name) || /^(?:\$\(|`)/.test(value)) continue;
     // A repeated name starts the next server.
@@ -33,14 +34,19 @@ export function toServer(variables: ReadonlyMap<string, Variable>): ComposeServe
 /** `ZOO_MY_ID=1` in output, a list, a Dockerfile or JSON. */
 const variable = /^[\s>]*(?:[-*] +|export +|ENV +|declare -x +)?["']?((?:ZOO|ZOOKEEPER)_\w+)["']?(?: *[=:] *| +)(.*)$/;
 
-/** A line of a script may assign several variables. */
-function listVariables(shell: ShellText): NamedVariable[] {
-  const assignments = shell.isScript ? splitCommands(shell).flatMap(parseAssignments) : [];
+function listPrinted(shell: ShellText): NamedVariable[] {
   return splitLines(unwrapSettings(shell)).flatMap((text, index) => {
-    const line = index + 1;
-    const own = assignments.filter((assignment) => assignment.line === line);
-    if (own.length > 0) return own.map(({ name, written }) => ({ name, value: unquote(written, String), line }));
     const [, name, rest = ""] = variable.exec(text) ?? [];
-    return name === undefined ? [] : [{ name, value: rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, ""), line }];
+    const value = rest.replace(/^["']|["'],?\s*$|,\s*$|(?<!\s)\s+$/g, "");
+    return name === undefined ? [] : [{ name, value, line: index + 1 }];
   });
+}
+
+/** The values at the end of a script. An unknown one stands as `$NAME`. */
+function listAssigned(shell: ShellText): NamedVariable[] {
+  const commands = splitCommands(shell);
+  const values = evaluateVariables(commands);
+  const assignments = commands.filter(({ place }) => place !== "text").flatMap(parseAssignments);
+  const lastLines = new Map(assignments.map(({ name, line }) => [name, line]));
+  return Array.from(lastLines, ([name, line]) => ({ name, value: values.get(name)?.text ?? `$${name}`, line }));
 }

@@ -46,7 +46,7 @@ test("a comment, and a command that only looks into the image, are no servers", 
   expect(result).toMatchObject({ code: 0, err: "" });
 });
 
-test("the output of env, which the error asks for, is read", async () => {
+test("the output of env is read", async () => {
   const env = (id: number) => `$ docker exec zk env\nHOSTNAME=zk\nZOO_MY_ID=${id}\nZOO_SERVERS=${serverLines()}`;
   expect((await diagnose(env(1), env(2), env(2))).out).toContain("[duplicate-sid]");
 });
