@@ -34,8 +34,11 @@ import {
   suppliesConfig,
 } from "./ports-and-volumes.ts";
 
-/** The names that a container can resolve, or "untold" if the input does not show them all. */
-export type Neighbours = readonly string[] | "untold";
+/**
+ * The names that a container can resolve, or "untold" if the input does not show them all. With "machines", it reaches
+ * its peers only at the ports that their machines publish.
+ */
+export type Neighbours = readonly string[] | "untold" | "machines";
 
 export interface ComposeServer extends ContainerServer {
   /** Set on the last replica that was read, if the service on `line` has more than `maxTasks`. */

@@ -39,7 +39,7 @@ export function containerOf(server: DefinedContainer, source: SourceText, origin
     name,
     origin,
     release: server.version?.text,
-    network: neighbours === "untold" || neighbours?.length === 0 ? "own" : neighbours && "named",
+    network: typeof neighbours === "string" || neighbours?.length === 0 ? "own" : neighbours && "named",
     setup,
     scaled,
     missingServerList: quote(unlisted),

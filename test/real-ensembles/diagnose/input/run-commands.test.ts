@@ -77,3 +77,26 @@ test.each([
   expect(mounted).toEqual(await withOption(`-v ${volume}`));
   expect(mounted.out.includes("[bad-variable]")).toBe(usesVariable);
 });
+
+const onDefaultNetwork = (sid: number, ports = "-p 2888:2888 -p 3888:3888") =>
+  command(sid).replace("--network zk", ports);
+
+async function findKinds(...lines: string[]): Promise<string[]> {
+  const { out } = await run(["diagnose", "-", "--json"], { stdin: `${lines.join("\n")}\n` });
+  return JSON.parse(out).findings.map(({ kind }: { kind: string }) => kind);
+}
+
+test.each([
+  "root@HOST:~# docker",
+  "[ops@HOST ~]$ sudo docker",
+  "docker -H ssh://HOST",
+  "docker --context=HOST",
+  "DOCKER_HOST=tcp://HOST:2375 docker",
+  "ssh HOST docker",
+])("with %j, containers on three machines need published ports, and those on one need a network", async (program) => {
+  const on = (hosts: readonly string[], ports?: string) =>
+    hosts.map((host, at) => onDefaultNetwork(at + 1, ports).replace("docker", program.replace("HOST", host)));
+  expect(await findKinds(...on(["zk1", "zk2", "zk3"]))).toEqual([]);
+  expect(await findKinds(...on(["zk1", "zk2", "zk3"], "-p 2181:2181"))).toEqual(["unpublished"]);
+  expect(await findKinds(...on(["zk1", "zk1", "zk1"]))).toEqual(["no-such-host"]);
+});

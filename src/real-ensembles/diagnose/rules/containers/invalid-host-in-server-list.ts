@@ -74,10 +74,10 @@ function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
 function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): WrongHost[] {
   const { neighbours } = config;
   if (!neighbours) return [];
-  const known = neighbours === "untold" ? [] : neighbours;
+  const known = typeof neighbours === "string" ? [] : neighbours;
   const configsInSameFile = configs.filter((one) => one.origin === config.origin);
   // The list of container names may be incomplete if this file defines fewer containers than the ensemble has servers.
-  const areNamesUnknown = neighbours === "untold" || configsInSameFile.length < config.servers.size;
+  const areNamesUnknown = typeof neighbours === "string" || configsInSameFile.length < config.servers.size;
   const owner = findConfigOwner(config, myids, configs);
   // A plain name must be a container's. A host such as `10.0.0.1`, `zk1.example.com` or `$HOST` cannot be checked.
   const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);

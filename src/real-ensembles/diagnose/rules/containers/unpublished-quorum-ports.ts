@@ -48,8 +48,8 @@ function findInDeploymentFiles({ configs, myids }: Facts): FindingOf<"unpublishe
     const { published } = config;
     const own = findOwnServerLine(config, myids, configs);
     const others = [...config.servers.values()].filter(({ id }) => id !== own?.id);
-    const arePeersRemote =
-      others.length > 0 && others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
+    const haveRemoteAddresses = others.every(({ endpoints }) => endpoints.every(({ host }) => isRemoteHost(host)));
+    const arePeersRemote = others.length > 0 && (haveRemoteAddresses || config.neighbours === "machines");
     if (!published || !own || !arePeersRemote) return [];
     const ports = own.endpoints.flatMap(({ quorumPort, electionPort }) => [quorumPort, electionPort]);
     // With `22888:2888`, the `server.N` line may wrongly use the host's address and 22888. Another rule reports that.
