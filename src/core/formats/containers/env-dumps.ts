@@ -9,7 +9,7 @@ import { unwrapSettings } from "./run-commands.ts";
 
 type NamedVariable = Variable & { readonly name: string };
 
-/** Reads output such as that of `env` or `docker inspect`. Returns only the servers that have a server list. */
+/** Reads the output of `env`, a list of variables, or a script that sets them. Returns only the servers that have a server list. */
 export function parseEnvDumps(shell: ShellText): ComposeServer[] {
   const groups: Map<string, Variable>[] = [];
   for (const { name, value, line } of shell.isScript ? listAssigned(shell) : listPrinted(shell)) {
