@@ -15,7 +15,9 @@ export function programInExamples(program = "zk-elect"): string {
 
 /** Gives the `--lang` of `program` to a zk-elect command that has none. */
 export function keepLanguage(command: string, program: string | undefined): string {
-  return command.includes(" --lang ") ? command : command.replace(/^zk-elect(?= )/, programInExamples(program));
+  return command.includes(" --lang ")
+    ? command
+    : command.replace(/(?<=^|\| )zk-elect(?= )/, programInExamples(program));
 }
 
 /** cmd.exe knows only double quotes, and PowerShell reads `1,2` without quotes as a list. */

@@ -99,7 +99,7 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
   "unread-script": () =>
     "this script was checked only in part, because it is unknown what this docker run command starts. For the reason, name the script",
   patch: () =>
-    "this Kustomize patch is only a part of a manifest, so at most its server list was checked. To check the patched manifest, pass the output of kustomize build instead",
+    "this Kustomize patch is only a part of a manifest, so it was not checked. To check the patched manifest, pass the output of kustomize build instead",
   samples: () =>
     "the configuration in this page was not compared with other files, because it may be an example. To compare it, name the page",
   "older-config": (count) =>

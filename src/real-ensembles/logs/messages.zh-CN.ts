@@ -58,7 +58,7 @@ const warnings: Record<
   "unread-script": () =>
     "无法确定这条 docker run 命令会启动什么，所以只检查了脚本的一部分；如需了解原因，请直接指定该脚本",
   patch: () =>
-    "这个 Kustomize 补丁只是清单的一部分，所以最多只检查了其中的服务器列表；如需检查打过补丁的清单，请改为提供 kustomize build 的输出",
+    "这个 Kustomize 补丁只是清单的一部分，所以没有检查；如需检查打过补丁的清单，请改为提供 kustomize build 的输出",
   samples: () => "这个文档中的配置可能只是示例，所以没有与其他文件比较；如需比较，请直接指定该文档",
   "older-config": (count) =>
     `跳过了压缩包中的 ${count} 份配置，因为压缩包外的配置很可能更新；如需读取，请直接指定该压缩包`,

@@ -23,7 +23,7 @@ export function parseEnvDumps(shell: ShellText): ComposeServer[] {
 }
 
 /** A server of which only the variables are known. */
-export function toServer(variables: ReadonlyMap<string, Variable>): ComposeServer {
+function toServer(variables: ReadonlyMap<string, Variable>): ComposeServer {
   const [{ line = 1 } = {}] = variables.values();
   const server = buildContainerServer(`line ${line}`, undefined, new Variables(variables, line), [], {
     isEnvDump: true,

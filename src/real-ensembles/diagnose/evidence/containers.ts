@@ -1,5 +1,5 @@
 import type { Scaled } from "../../../core/formats/containers/compose-servers.ts";
-import type { DefinedContainer } from "../../../core/formats/containers/docker-commands.ts";
+import { type DefinedContainer, listServerIds } from "../../../core/formats/containers/docker-commands.ts";
 import type { BadVariable } from "../../../core/formats/containers/entrypoint.ts";
 import type { Setup } from "../../../core/formats/containers/images.ts";
 import type { Evidence } from "../model/finding.ts";
@@ -17,6 +17,8 @@ export interface Container extends Pick<DefinedContainer, "name" | "setup" | "un
   readonly network: "own" | "named" | undefined;
   /** The line to quote, if the container should join an ensemble but has no server list. */
   readonly missingServerList: Evidence | undefined;
+  /** Its variable for the server list has a value that the input does not show. */
+  readonly hasUnreadList: boolean;
   readonly workload: { readonly namespace: string; readonly withoutList: Evidence | undefined } | undefined;
   readonly scaled: Scaled | undefined;
   /** As when this container publishes `2182:2181`, and another one uses `zoo2:2182`. */
@@ -43,6 +45,7 @@ export function containerOf(server: DefinedContainer, source: SourceText, origin
     setup,
     scaled,
     missingServerList: quote(unlisted),
+    hasUnreadList: hasUnreadList(server),
     workload: workload && { ...workload, withoutList: quote(workload.withoutList) },
     wrongPortAddresses: miscalled.map(({ line, ...one }) => ({ ...one, evidence: source.quote(line) })),
     badVariables: badVariables.map(({ line, ...one }) => ({
@@ -52,6 +55,13 @@ export function containerOf(server: DefinedContainer, source: SourceText, origin
     })),
     unevaluated,
   };
+}
+
+function hasUnreadList(server: DefinedContainer): boolean {
+  const hasUnknownValue = server.unevaluated.some(({ kind }) => kind === "variable");
+  return (
+    hasUnknownValue && server.setup?.isListSet === true && !server.droppedEntry && listServerIds(server).length === 0
+  );
 }
 
 /** Empty unless the ids are 1, 2, 3 and so on, in order. */

@@ -58,7 +58,7 @@ async function simulate(stdin: string) {
 }
 
 const healthy = { code: 0, kinds: [], isServerListUnknown: false };
-const unknown = { ...healthy, isServerListUnknown: true };
+const unknown = { ...healthy, code: 4, isServerListUnknown: true };
 
 const broker = statefulSet(7, { image: "example/broker", env: env({ ZOOKEEPER_SERVERS: "zk:2181" }) }, "zoo-zk-broker");
 const strangers = [
