@@ -1,4 +1,4 @@
-import { fieldsOf, textOf } from "../object-type-guards.ts";
+import { fieldsOf, listOf, textOf } from "../object-type-guards.ts";
 import {
   findHostNames,
   findHostPortConnections,
@@ -17,6 +17,8 @@ import {
 import {
   buildContainerServer,
   type ContainerServer,
+  mountedMyid,
+  mountsMyid,
   serverIdVariables,
   serverListVariables,
   type Unevaluated,
@@ -113,7 +115,7 @@ export async function readCompose(
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
       configSources: [...listConfigSources(fields["volumes"]), ...listConfigFiles(project, service)],
-      mounts: parseMounts(fields["volumes"]),
+      mounts: parseMounts(fields["volumes"], project.volumes),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
       ...(hasOutsideConfig(service) && { isOpen: true }),
       ...(isUnlisted && { unlisted: variables.definitionLine }),
@@ -124,9 +126,13 @@ export async function readCompose(
   });
 }
 
-/** A service's entry under `configs` has only a name. The project's entry of that name has the file. */
+/** A service's entry under `configs` has only a name. The project's entry of that name has the file, unless it is external. */
 function listConfigFiles({ configs }: ComposeProject, { fields }: ComposeService): string[] {
-  return listConfigSources(fields["configs"]).map((name) => textOf(fieldsOf(configs[name])["file"] ?? name));
+  return listOf(fields["configs"]).flatMap((entry) => {
+    const { source, target } = fieldsOf(entry);
+    const { file } = fieldsOf(configs[textOf(source)]);
+    return file === undefined ? [] : listConfigSources([{ type: "bind", source: file, target }]);
+  });
 }
 
 function imageOf({ fields }: ComposeService): string | undefined {
@@ -167,8 +173,7 @@ function buildServer(service: ComposeService): ContainerServer {
   const hasList = server.settings.some(({ key }) => key.startsWith("server."));
   const listOrId = variables.get(...serverListVariables, ...serverIdVariables);
   const hasUnknownValue = !hasList && listOrId !== undefined && hasPlaceholder(listOrId.value);
-  if (hasUnknownValue) return { ...server, settings: [], myid: undefined, ignored: [] };
-  return mountsMyid(service) ? { ...server, myid: undefined } : server;
+  return hasUnknownValue ? { ...server, settings: [], myid: undefined, ignored: [] } : server;
 }
 
 function findNeighbours(project: ComposeProject, service: ComposeService): Neighbours | undefined {
@@ -177,14 +182,11 @@ function findNeighbours(project: ComposeProject, service: ComposeService): Neigh
   return project.hasIncludes || names.some(hasPlaceholder) ? "untold" : names;
 }
 
-function mountsMyid({ fields }: ComposeService): boolean {
-  return /\bmyid\b/.test(JSON.stringify(fields["volumes"] ?? ""));
-}
-
 function findOutsideSources(service: ComposeService): Unevaluated[] {
   const { name, fields, unreadFiles } = service;
   const sources: Unevaluated[] = unreadFiles.map((file) => ({ kind: "file", name: file }));
-  if (mountsMyid(service)) sources.push({ kind: "file", name: "myid" });
+  const mounts = ["volumes", "configs", "secrets"].flatMap((key) => parseMounts(fields[key]));
+  if (mountsMyid(mounts, service.variables)) sources.push(mountedMyid);
   if (suppliesConfig(fields["volumes"]) || suppliesConfig(fields["configs"])) sources.push({ kind: "config", name });
   if (["build", "command", "entrypoint", "extends"].some((key) => key in fields))
     sources.push({ kind: "script", name });

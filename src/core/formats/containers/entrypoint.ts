@@ -11,6 +11,7 @@ import {
   officialImage,
   type Setup,
 } from "./images.ts";
+import type { Mount } from "./ports-and-volumes.ts";
 import { parseServerAddress } from "./server-line.ts";
 
 const configurableImages = [officialImage, bitnamiImage, confluentImage];
@@ -103,7 +104,8 @@ export function buildContainerServer(
   const id = variables.get(...(known ? [idVariable] : serverIdVariables));
   const hasDefaultId = isFullyKnown && lines.length > 0 && !profile.requiresIdAndPort;
   const defaultId = hasDefaultId ? { value: "1", line: ignored[0]?.line ?? variables.definitionLine } : undefined;
-  const myid = id?.value ? id : defaultId;
+  const givenId = id?.value ? id : defaultId;
+  const myid = externalInfluences.includes(mountedMyid) ? undefined : givenId;
   return {
     name,
     image,
@@ -130,6 +132,20 @@ export function buildContainerServer(
     ],
   };
 }
+
+/**
+ * Whether the id comes from a mounted file. The official image keeps a myid that it finds, so a member of an ensemble
+ * needs no variable for its id if its data folder is on the host.
+ */
+export function mountsMyid(mounts: readonly Mount[], variables: Variables): boolean {
+  if (mounts.some(({ source, target }) => /\bmyid\b/.test(`${source} ${target}`))) return true;
+  const list = variables.get(officialImage.variables.list)?.value ?? "";
+  const lacksId = /server\.\d.*server\.\d/s.test(list) && !variables.get(...serverIdVariables);
+  const dataMount = mounts.find(({ target }) => target.replace(/\/$/, "") === officialImage.dataDir);
+  return lacksId && dataMount?.type === "path";
+}
+
+export const mountedMyid: Unevaluated = { kind: "file", name: "myid" };
 
 function readDataDir({ dataDir, dataDirVariable }: ImageProfile, variables: Variables): Property {
   const given = dataDirVariable === undefined ? undefined : variables.get(dataDirVariable);

@@ -35,31 +35,43 @@ export function suppliesConfig(volumes: unknown): boolean {
 
 /** The paths on the host of the files that the volumes mount as zoo.cfg, alone or with their folder. */
 export function listConfigSources(volumes: unknown): string[] {
-  return parseMounts(volumes).flatMap(({ source, target }) => {
+  return parseMounts(volumes).flatMap(({ type, source, target }) => {
     if (configFile.test(target)) return [source];
-    const isConfigFolder = /\/conf\/?$/.test(target) && /[./~$\\]/.test(source);
+    const isConfigFolder = /\/conf\/?$/.test(target) && type === "path";
     return isConfigFolder ? [`${source}/zoo.cfg`] : [];
   });
 }
 
 export interface Mount {
-  /** A path on the host, or the name of a volume. Empty for an anonymous volume. */
+  /** The name of a "project-volume" is valid only in its Compose project. */
+  readonly type: "path" | "volume" | "project-volume";
+  /** A path on the host, or the name of a volume with its subpath. Empty for an anonymous volume. */
   readonly source: string;
   readonly target: string;
 }
 
-export function parseMounts(volumes: unknown): Mount[] {
-  return (Array.isArray(volumes) ? volumes : []).map((volume) => {
-    const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(volume)) ?? [];
-    const { source = from, target = to } = fieldsOf(volume);
-    return { source: String(source), target: String(target) };
+/** @param declared the top-level `volumes` of a Compose file */
+export function parseMounts(volumes: unknown, declared?: Record<string, unknown>): Mount[] {
+  return (Array.isArray(volumes) ? volumes : []).map((entry): Mount => {
+    const [, from = "", to = ""] = /^(.*):(\/[^:]*)(?::[\w,]+)?$/.exec(String(entry)) ?? [];
+    const fields = fieldsOf(entry);
+    const source = String(fields["source"] ?? from);
+    const target = String(fields["target"] ?? to);
+    if (/^[./~$`]|^\w:|\\/.test(source)) return { type: "path", source, target };
+    if (fields["type"] === "bind" || source.includes("/")) return { type: "path", source: `./${source}`, target };
+    const { external, name = fieldsOf(external)["name"] } = fieldsOf(declared?.[source]);
+    const { subpath } = fieldsOf(fields["volume"]);
+    const type = declared && !name && !external ? "project-volume" : "volume";
+    return { type, source: source && [name ?? source, subpath ?? ""].join("/"), target };
   });
 }
 
 /** Turns `type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg` into a volume of Compose (opts/mount.go of docker/cli). */
-export function parseMountOption(value: string): { source: string | undefined; target: string | undefined } {
+export function parseMountOption(value: string): unknown {
   return {
+    type: /(?:^|,)type=([^,]*)/i.exec(value)?.[1],
     source: /(?:^|,)(?:source|src)=([^,]*)/i.exec(value)?.[1],
     target: /(?:^|,)(?:target|dst|destination)=([^,]*)/i.exec(value)?.[1],
+    volume: { subpath: /(?:^|,)volume-subpath=([^,]*)/i.exec(value)?.[1] },
   };
 }

@@ -1,11 +1,14 @@
 /** Finds the zoo.cfg files that containers mount. Their paths, such as `dataDir`, are those of a container. */
 
+import type { Mount } from "../../../core/formats/containers/ports-and-volumes.ts";
 import type { MountingContainer } from "../evidence/zoo-cfg.ts";
 import type { Input, InputFile } from "./read-input.ts";
 
-interface MountedConfig {
-  readonly config: InputFile;
-  readonly container: MountingContainer;
+interface ConfiguredContainer extends MountingContainer {
+  /** The files of the input that it mounts. */
+  readonly configs: readonly InputFile[];
+  /** It gets settings from a source that may be any of the files, such as an external config or its own image. */
+  readonly mayUseAny: boolean;
 }
 
 /** The Compose file or script that names a source. */
@@ -16,12 +19,13 @@ interface Origin {
 
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
-  const mounted = files.flatMap((file) => findMountedConfigs(file, configs));
+  const containers = files.flatMap((file) => listContainers(file, configs));
+  const mayUseAny = containers.filter((container) => container.mayUseAny).length > 1;
   // A single container may only try out the file of a server that runs on the host.
-  if (new Set(mounted.map(({ config }) => config)).size < 2) return files;
+  if (!mayUseAny && new Set(containers.flatMap((container) => container.configs)).size < 2) return files;
   return files.map((one) => {
-    const mountedBy = mounted.filter(({ config }) => config === one).map(({ container }) => container);
-    if (mountedBy.length === 0) return one;
+    const mountedBy = containers.filter((container) => container.configs.includes(one));
+    if (mountedBy.length === 0 && !(mayUseAny && configs.includes(one))) return one;
     return {
       ...one,
       inputs: one.inputs.map((input): Input => (input.kind === "config" ? { ...input, mountedBy } : input)),
@@ -29,22 +33,31 @@ export function markMountedConfigs(files: InputFile[]): InputFile[] {
   });
 }
 
-function findMountedConfigs({ file, inputs }: InputFile, configs: readonly InputFile[]): MountedConfig[] {
+function listContainers({ file, inputs }: InputFile, all: readonly InputFile[]): ConfiguredContainer[] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
   const origin = { folder: file.replace(/[^/\\]*$/, ""), isScript: containers.some(({ command }) => command) };
-  return containers.flatMap(({ configSources = [], mounts = [] }) => {
-    const container = { mounts: mounts.map(({ source, target }) => ({ source: locate(source, origin), target })) };
-    const found = configSources.flatMap((source) => findConfig(source, origin, configs) ?? []);
-    return found.map((config) => ({ config, container }));
+  return containers.map(({ configSources = [], mounts = [], isOpen = false }) => {
+    const configs = configSources.flatMap((source) => findConfig(source, origin, all) ?? []);
+    return {
+      mounts: mounts.map((mount) => ({ ...mount, source: locate(mount, origin) })),
+      configs,
+      mayUseAny: isOpen && configs.length === 0 && !configSources.some((source) => isExactPath(source, origin)),
+    };
   });
 }
 
-/** `./data`, `$PWD/data` and a named volume of Compose differ by directory. A script's named volume does not. */
-function locate(source: string, { folder, isScript }: Origin): string {
-  const isAnonymous = source === "";
-  if (isAnonymous) return source;
-  const isGlobal = /^(?:[/~]|\$\{?HOME\b)/.test(source) || (isScript && /^\w/.test(source));
-  return normalizePath(isGlobal ? source : folder + source.replace(/^\$\{?PWD\b\}?/, "."));
+/** Two mounts get the same text only if they are certainly the same folder. Empty if that cannot be told. */
+function locate({ type, source }: Mount, origin: Origin): string {
+  if (source === "") return "";
+  if (type === "volume") return `volume ${source}`;
+  if (type === "project-volume") return `volume ${origin.folder} ${source}`;
+  const path = source.replace(/^(?:\$\{?PWD\b\}?|\$\(pwd\)|`pwd`)/, ".").replace(/^\$\{?HOME\b\}?/, "~");
+  // In a script, `$(mktemp -d)` or `$DIR` may differ from one command to the next.
+  return origin.isScript && /[$`]/.test(path) ? "" : resolvePath(path, origin);
+}
+
+function resolvePath(path: string, { folder }: Origin): string {
+  return normalizePath(/^[/~]/.test(path) ? path : folder + path);
 }
 
 /** Gives `./a/b` for `a/x/../b/`. The library must run in browsers, which have no `node:path`. */
@@ -59,10 +72,13 @@ function normalizePath(path: string): string {
 }
 
 /** By default, a relative path of Compose starts at the file's folder. A script may run anywhere. */
+function isExactPath(source: string, { isScript }: Origin): boolean {
+  return !isScript && /^\.\.?\/[^$]*$/.test(source);
+}
+
 function findConfig(source: string, origin: Origin, configs: readonly InputFile[]): InputFile | undefined {
-  const isRelative = /^\.\.?\/[^$]*$/.test(source);
-  if (origin.isScript || !isRelative) return findByLastNames(source, origin.folder, configs);
-  return configs.find(({ file }) => normalizePath(file) === locate(source, origin));
+  if (!isExactPath(source, origin)) return findByLastNames(source, origin.folder, configs);
+  return configs.find(({ file }) => normalizePath(file) === resolvePath(source, origin));
 }
 
 /** A source that fits several files, as `$DIR/zoo.cfg` may, does not prove that any of them is mounted. */
