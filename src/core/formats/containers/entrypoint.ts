@@ -81,7 +81,7 @@ export interface ContainerServer {
 /**
  * If the image is missing or unknown, its behaviour is guessed from the names of the variables.
  * @param externalInfluences mounted files and start commands that may change the settings
- * @param isEnvDump the input lists only variables, so the missing image is no reason to doubt the guess
+ * @param isEnvDump the input lists only variables, and perhaps not all. A missing image is then no reason to doubt the guess
  */
 export function buildContainerServer(
   name: string,
@@ -98,7 +98,7 @@ export function buildContainerServer(
   const list = variables.get(...(known ? [listVariable] : serverListVariables));
   const { lines, problem, droppedEntry } = readServerLines(list, profile, isUnknownImage);
 
-  const isFullyKnown = known !== undefined && externalInfluences.length === 0;
+  const isFullyKnown = known !== undefined && externalInfluences.length === 0 && !isEnvDump;
   const isAsWritten = known !== undefined && externalInfluences.every(({ kind }) => kind === "file");
   const ignored = isFullyKnown && idVariable ? findIgnoredVariables(profile, variables) : [];
   const id = variables.get(...(known ? [idVariable] : serverIdVariables));

@@ -5,6 +5,7 @@ import { parseAssignments } from "../shell-variables.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer } from "./entrypoint.ts";
 import { type Variable, Variables } from "./env-variables.ts";
+import { bitnamiImage, officialImage } from "./images.ts";
 import { unwrapSettings } from "./run-commands.ts";
 
 type NamedVariable = Variable & { readonly name: string };
@@ -19,16 +20,25 @@ export function parseEnvDumps(shell: ShellText): ComposeServer[] {
     if (groups.at(-1)?.has(name) ?? true) groups.push(new Map());
     groups.at(-1)?.set(name, { value, line });
   }
-  return groups.map(toServer).filter(({ settings }) => settings.some(({ key }) => key.startsWith("server.")));
+  return groups
+    .map((group) => toServer(group, shell.text))
+    .filter(({ settings }) => settings.some(({ key }) => key.startsWith("server.")));
 }
 
 /** A server of which only the variables are known. */
-function toServer(variables: ReadonlyMap<string, Variable>): ComposeServer {
-  const [{ line = 1 } = {}] = variables.values();
-  const server = buildContainerServer(`line ${line}`, undefined, new Variables(variables, line), [], {
-    isEnvDump: true,
-  });
+function toServer(given: ReadonlyMap<string, Variable>, text: string): ComposeServer {
+  const [{ line = 1 } = {}] = given.values();
+  const variables = new Variables(given, line);
+  const image = isForBitnami(variables, text) ? "bitnami/zookeeper" : undefined;
+  const server = buildContainerServer(`line ${line}`, image, variables, [], { isEnvDump: true });
   return { ...server, neighbours: undefined, published: undefined, copies: 1, version: undefined };
+}
+
+/** Bitnami's image and the official one both read ZOO_SERVERS, but only Bitnami's takes addresses without `server.N=`. */
+function isForBitnami(variables: Variables, text: string): boolean {
+  const list = variables.get(bitnamiImage.variables.list);
+  if (!list || variables.has(officialImage.variables.id)) return false;
+  return !list.value.includes("=") || /\bbitnami(?:legacy)?\/zookeeper\b/.test(text);
 }
 
 /** `ZOO_MY_ID=1` in output, a list, a Dockerfile or JSON. */

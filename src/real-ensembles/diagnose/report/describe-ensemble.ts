@@ -15,7 +15,7 @@ import type { Evidence } from "../model/finding.ts";
 import type { Period } from "../model/period.ts";
 import type { RuleResults } from "../pipeline.ts";
 import { rules } from "../rules/index.ts";
-import { describeStandalone } from "./standalone.ts";
+import { describeStandalone, isLoneStandaloneConfig } from "./standalone.ts";
 import { coversSeveralDays } from "./times.ts";
 
 /** Everything in a diagnosis but its verdict. The order of the fields is that of the JSON. */
@@ -48,6 +48,7 @@ export function describeEnsemble(
     ...(unchecked.length > 0 && { unchecked }),
     ...(manifests && { manifests }),
     ...(isServerListUnknown && looked.logs + looked.answers === 0 && { isServerListUnknown }),
+    ...(isLoneStandaloneConfig(facts, looked) && { isStandaloneConfig: true }),
     looked,
     ...(given && { given }),
     findings,
