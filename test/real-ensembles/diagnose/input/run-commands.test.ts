@@ -95,7 +95,7 @@ test.each([
   "ssh HOST docker",
 ])("with %j, containers on three machines need published ports, and those on one need a network", async (program) => {
   const on = (hosts: readonly string[], ports?: string) =>
-    hosts.map((host, at) => onDefaultNetwork(at + 1, ports).replace("docker", program.replace("HOST", host)));
+    hosts.map((host, at) => onDefaultNetwork(at + 1, ports).replace("docker", program.replace(/\bHOST/, host)));
   expect(await findKinds(...on(["zk1", "zk2", "zk3"]))).toEqual([]);
   expect(await findKinds(...on(["zk1", "zk2", "zk3"], "-p 2181:2181"))).toEqual(["unpublished"]);
   expect(await findKinds(...on(["zk1", "zk1", "zk1"]))).toEqual(["no-such-host"]);
