@@ -208,12 +208,12 @@ describe("a list that a script writes", () => {
     toYaml([broker, service, statefulSet(pods, { args: [script] }), ...more]);
 
   test.each([
-    [[], /^The server list could not be checked.*zoo\.cfg.*\n[\s\S]*Not checked: probes/],
-    [["--lang=zh-CN"], /^无法检查服务器列表.*zoo\.cfg.*\n[\s\S]*未检查探针/],
-    [["--format=github"], /^::notice title=unchecked::The server list could not be checked/],
+    [[], /^Inconclusive: The server list could not be checked.\n.*zoo\.cfg.*\n[\s\S]*Not checked: probes/],
+    [["--lang=zh-CN"], /^无法判断：无法检查服务器列表。\n.*zoo\.cfg.*\n[\s\S]*未检查探针/],
+    [["--format=github"], /^::warning title=undecided::Inconclusive: The server list could not be checked/],
   ])("is named first by diagnose %j", async (flags, report) => {
     const { code, out } = await run(["diagnose", "-", ...flags], { stdin: withPods(3) });
-    expect({ code, out }).toEqual({ code: 0, out: expect.stringMatching(report) });
+    expect({ code, out }).toEqual({ code: 4, out: expect.stringMatching(report) });
     expect(out).not.toMatch(/No problem|broker/);
   });
 
@@ -256,6 +256,7 @@ describe("a list that a script writes", () => {
 test("an unknown list is not mentioned for a single server that shows no sign of one", async () => {
   const mounted = { image: images.official, volumes: ["./zoo.cfg:/conf/zoo.cfg"] };
   expect(await diagnose(composeFile({ zk: mounted }))).toMatchObject(healthy);
+  expect(await diagnose(composeFile({ zk: { ...mounted, environment: { ZOO_MY_ID: 2 } } }))).toMatchObject(unknown);
   expect(await diagnose(composeFile(services(() => mounted)))).toMatchObject(unknown);
   expect(await diagnose({ "a.yaml": toYaml([service, statefulSet(1)]) })).toMatchObject(healthy);
   expect(await diagnose({ "a.yaml": toYaml([service, statefulSet(3)]) })).toMatchObject(unknown);

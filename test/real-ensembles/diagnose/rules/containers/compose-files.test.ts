@@ -66,7 +66,7 @@ test("a problem is quoted from the merged file that has it", async () => {
 
 test.each(["missing.yaml", "../list.yaml"])("%s in COMPOSE_FILE is not read, and may have the list", async (name) => {
   const project = { "compose.yaml": bare, "../list.yaml": list, ".env": `COMPOSE_FILE=compose.yaml:${name}` };
-  expect(await runIn(project, "diagnose")).toMatchObject({ code: 0, out: expect.stringContaining(name) });
+  expect(await runIn(project, "diagnose")).toMatchObject({ code: 4, out: expect.stringContaining(name) });
   expect((await runIn(project, "simulate")).err).toContain("docker compose config | zk-elect simulate -");
 });
 

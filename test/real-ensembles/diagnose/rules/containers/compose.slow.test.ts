@@ -332,7 +332,7 @@ test.each([
   const files = {
     "compose.yml": text.replaceAll("    environment", "    volumes: [./zoo.cfg:/conf/zoo.cfg]\n    environment"),
   };
-  expect((await run(["diagnose", "compose.yml"], { files })).code).toBe(0);
+  expect((await run(["diagnose", "compose.yml"], { files })).code).toBe(4);
 });
 
 test("containers without a name that share an id are identified by their lines", async () => {
