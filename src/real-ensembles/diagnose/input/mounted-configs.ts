@@ -41,7 +41,7 @@ function listContainers({ file, inputs }: InputFile, all: readonly InputFile[]):
     return {
       mounts: mounts.map((mount) => ({ ...mount, source: locate(mount, origin) })),
       configs,
-      mayUseAny: isOpen && configs.length === 0 && !configSources.some((source) => isExactPath(source, origin)),
+      mayUseAny: isOpen && configs.length === 0 && !configSources.some((source) => isOtherFile(source, origin, all)),
     };
   });
 }
@@ -74,6 +74,12 @@ function normalizePath(path: string): string {
 /** By default, a relative path of Compose starts at the file's folder. A script may run anywhere. */
 function isExactPath(source: string, { isScript }: Origin): boolean {
   return !isScript && /^\.\.?\/[^$]*$/.test(source);
+}
+
+/** For a source that was not found. An absolute path may still be a copy of one of the files. */
+function isOtherFile(source: string, origin: Origin, configs: readonly InputFile[]): boolean {
+  const isRelative = /^(?:\.\.?|\$PWD)\/[^$]*$/.test(source);
+  return isExactPath(source, origin) || (isRelative && !configs.some(({ file }) => endsAlike(source, file, 3)));
 }
 
 function findConfig(source: string, origin: Origin, configs: readonly InputFile[]): InputFile | undefined {

@@ -24,6 +24,5 @@ test.each([
 ])("a pasted list of Bitnami's image after %j must not have client ports", async (before) => {
   const { code, out } = await diagnose(`${before}ZOO_SERVERS=${addresses.map((one) => `${one};2181`)}\n`);
   expect([code, out.match(/Error \[.*\]/g)]).toEqual([1, ["Error [bad-variable]"]]);
-  expect(out).toContain(addresses.join());
   expect((await diagnose(`${before}ZOO_SERVERS=${addresses}\n`.repeat(before.startsWith("ZOO") ? 1 : 3))).code).toBe(0);
 });

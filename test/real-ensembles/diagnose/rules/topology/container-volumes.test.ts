@@ -11,7 +11,7 @@ const configs = Object.fromEntries(sids.map((sid) => [`app/zk${sid}/zoo.cfg`, co
 const forEach = (text: string) => sids.map((sid) => `${text.replaceAll("#", String(sid))}\n`).join("");
 
 async function summarize(files: Record<string, string>) {
-  const { code, out } = await run(["diagnose", "app", "--json"], { files });
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json"], { files });
   return [code, ...JSON.parse(out).findings.map(({ kind }: { kind: string }) => kind)];
 }
 
