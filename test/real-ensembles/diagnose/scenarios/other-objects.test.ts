@@ -34,7 +34,7 @@ describe.each([
   ["a list in a variable", 0, statefulSet(5, startScript + listVariable(5))],
   [
     "an unknown list",
-    0,
+    4,
     joinDocuments(headlessService, statefulSet(5, `${startScript}      volumes: [{name: data, emptyDir: {}}]\n`)),
   ],
   ["too many pods", 1, statefulSet(5, startScript + listVariable(3))],
