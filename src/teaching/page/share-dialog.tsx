@@ -2,6 +2,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { colours, darkRules } from "../../core/render/picture/colours.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { Run } from "./engine.ts";
+import { splitCaption } from "./text.ts";
 
 interface Props {
   readonly messages: PageMessages;
@@ -115,7 +116,10 @@ async function savePng(title: string, caption: string): Promise<void> {
   context.fillRect(0, 0, width, height);
   context.fillStyle = colours.text[theme];
   context.font = "700 20px system-ui, sans-serif";
-  context.fillText(caption, margin, 36, width - 2 * margin);
+  const { headline, rest } = splitCaption(caption);
+  context.fillText(headline, margin, rest ? 26 : 36, width - 2 * margin);
+  context.font = "700 14px system-ui, sans-serif";
+  context.fillText(rest, margin, 47, width - 2 * margin);
   context.drawImage(cluster, margin, captionHeight);
   if (strips) context.drawImage(strips, margin, captionHeight + cluster.height);
   context.drawImage(headings, tableLeft, captionHeight);
