@@ -63,12 +63,21 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
           ),
       };
     }
-    case "states":
+    case "states": {
+      const isInState = (sid: number, state: string) => {
+        const logged = raw.stateAt(sid, line);
+        if (state === "silent") return logged !== "DOWN";
+        if (state !== "down" && state !== "stopped") return logged === state;
+        // A crash leaves no line in a log, so the trace may date it later, or not at all.
+        const next = raw.all("state", sid).find((one) => one.line > line);
+        return logged === "DOWN" || !next || next.to === "DOWN" || next.from === "DOWN";
+      };
       return {
         "each server is in its state": statement.groups.every(({ state, sids }) =>
-          sids.every((sid) => state === "silent" || raw.stateAt(sid, line) === (/^[A-Z]/.test(state) ? state : "DOWN")),
+          sids.every((sid) => isInState(sid, state)),
         ),
       };
+    }
     case "lost-roles":
       return {
         "each had a role, and is now LOOKING": statement.sids.every((sid) => {

@@ -37,7 +37,7 @@ export async function run(session) {
   await page.click("footer > [aria-pressed]");
   await page.keyboard.press("ArrowRight");
   session.checkEqual(
-    (await readScene(page)).caption,
+    (await readScene(page)).caption.replaceAll("\u00a0", " "),
     "The vote of S1 is (1, 8), and it receives the vote (4, 7). What is its vote now?",
     "the first question",
   );
