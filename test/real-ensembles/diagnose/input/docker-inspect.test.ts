@@ -101,3 +101,10 @@ test("a finding quotes the variable of each container", async () => {
   const { out } = await run(["diagnose", "-", "--json"], { stdin });
   expect(JSON.parse(out).findings[0].evidence.map(({ line }: { line: number }) => line)).toEqual(lines);
 });
+
+test("containers whose Id was made anonymous keep their own lines", async () => {
+  const containers = three((sid) => ({ env: [`ZOO_MY_ID=${Math.min(sid, 2)}`, `ZOO_SERVERS=${serverLines()}`] }));
+  const stdin = JSON.stringify(containers, (key, value) => (key === "Id" ? "x" : value), 4);
+  const { out } = await run(["diagnose", "-"], { stdin });
+  expect(out.match(/"ZOO_MY_ID=\d"/g)).toEqual(['"ZOO_MY_ID=2"', '"ZOO_MY_ID=2"']);
+});
