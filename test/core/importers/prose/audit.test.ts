@@ -130,6 +130,7 @@ test.each([
   [table, "Start it."],
   ["Three servers. S3 leads.", "The network splits S3 from the other two."],
   ["Five servers. S3 leads.", "The network splits into 3 and 2."],
+  ["Five servers. S3 leads.", "The network splits into 3 and 2, then it heals."],
   ["Three servers. S3 leads.", "The network splits into 2 groups: S1 and S3."],
 ])("after %j, the refusal quotes %j, and suggests no step for it", async (text, sentence) => {
   const [problem] = await problemsOf(`${text}\n${sentence}\nWho leads?`, "f");
