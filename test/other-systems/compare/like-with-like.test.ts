@@ -34,6 +34,20 @@ test("the JSON and the CSV still include the first election", async () => {
   expect(await compare(`${followerFails} -f csv`)).toContain(",3003,");
 });
 
+test("each number of the CSV is under the name that it has in the JSON", async () => {
+  const flags = "five-server-restart --protocols zookeeper --runs 2";
+  const [row] = JSON.parse(await compare(`${flags} --json`)).rows;
+  const withoutSentences = (await compare(`${flags} -f csv`)).replace(/"[^"]*"/g, "");
+  const [names = [], cells = []] = withoutSentences.split(" ").map((line) => line.split(","));
+  const cellOf = (name: string) => Number(cells[names.indexOf(name)]);
+  expect(row.withoutServiceMs).not.toBe(row.withoutLeaderMs);
+  expect(cells).toHaveLength(names.length);
+  expect(cellOf("withoutLeaderMs")).toBe(row.withoutLeaderMs);
+  expect(cellOf("withoutServiceMs")).toBe(row.withoutServiceMs);
+  expect(cellOf("medianWithoutServiceMs")).toBe(row.runs.median.withoutServiceMs);
+  expect(cellOf("worstWithoutServiceMs")).toBe(row.runs.worst.withoutServiceMs);
+});
+
 test.each(["--servers 5", "--servers 5 --leader 5 --fail 5"])('"no leader" is shown for %s', async (flags) => {
   expect(await compare(`${flags} --protocols elasticsearch,raft`)).toMatch(/no leader.*3003 ms/);
 });

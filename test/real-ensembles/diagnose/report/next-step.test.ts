@@ -1,5 +1,6 @@
+import { join } from "node:path";
 import { describe, expect, test } from "vitest";
-import { run } from "../../../cli/fake-io.ts";
+import { run, runIn } from "../../../cli/fake-io.ts";
 import { cutEach, filesOf, joinedBy, logsAt, only, tails } from "../cuts/busy.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 
@@ -52,6 +53,13 @@ describe("an inconclusive report", () => {
     const { out } = await run(["diagnose", "-"], { stdin: joinedBy[tool](logs) });
     expect(out).toContain(named);
     expect(out).not.toContain(other);
+  });
+
+  test("on data directories names explain only if there are several to compare", async () => {
+    const disks = join(import.meta.dirname, "../../../../fixtures/disks");
+    const reportOn = async (path: string) => (await runIn(disks, ["diagnose", path, "--ignore", "newest-data"])).out;
+    expect(await reportOn("one-wiped")).toContain("zk-elect explain");
+    expect(await reportOn("one-wiped/zk1")).not.toContain("zk-elect explain");
   });
 });
 
