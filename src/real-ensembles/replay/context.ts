@@ -6,14 +6,13 @@ import type { Ballot, CastVoteRegistry } from "./cast-votes.ts";
 
 /** Shared by the replicas of all servers. */
 export interface ReplayContext {
-  verifier: QuorumVerifier;
-  /** The logs show that the members have changed, but do not prove the new list. */
-  areMembersGuessed: boolean;
-  /**
-   * Follows the server's own configuration, if that is known. Otherwise a server that is missing from the member list is
-   * assumed to be a voter in its own.
-   */
-  electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
+  /** What `MemberLists` tells the replicas. */
+  readonly lists: {
+    readonly verifier: QuorumVerifier;
+    readonly areGuessed: boolean;
+    readonly hasChanges: boolean;
+    electorateOf(sid: number): Pick<ServerConfig, "verifier" | "canVote">;
+  };
   readonly timing: ElectionTimeouts;
   /** The state of every server according to the trace so far. */
   readonly states: Map<number, ServerState>;

@@ -57,7 +57,7 @@ export class ElectionReplay {
 
   constructor(sid: number, context: ReplayContext, reporter: ServerReporter) {
     this.sid = sid;
-    this.self = { sid, ...context.electorateOf(sid), ...context.timing };
+    this.self = { sid, ...context.lists.electorateOf(sid), ...context.timing };
     this.#context = context;
     this.#reporter = reporter;
   }
@@ -87,7 +87,7 @@ export class ElectionReplay {
 
   /** An unexpected vote then does not prove an error. */
   get #isListUncertain(): boolean {
-    return this.#isReconfigured || this.#context.areMembersGuessed;
+    return this.#isReconfigured || this.#context.lists.areGuessed;
   }
 
   noteReconfiguration(): void {

@@ -116,7 +116,7 @@ export class Replica {
 
   /** A LOOKING server keeps the old membership until its next election. */
   applyMembership(): void {
-    if (!this.#election.isLooking) this.#election.configure(this.#context.electorateOf(this.sid));
+    if (!this.#election.isLooking) this.#election.configure(this.#context.lists.electorateOf(this.sid));
   }
 
   markDown(ms: number, record: LogRecord, reason: StateReason): void {
@@ -148,7 +148,7 @@ export class Replica {
     const from = this.#reporter.state;
     const isStart =
       from === "DOWN" && (election.electionState !== null || this.decided !== null || initial?.electionEpoch === 1);
-    const { verifier, canVote } = this.#context.electorateOf(this.sid);
+    const { verifier, canVote } = this.#context.lists.electorateOf(this.sid);
     election.configure({ verifier, canVote: canVote && !isObserver });
     this.#release.beginElection();
     this.#hasOnlyStates = logged === null;
