@@ -50,6 +50,13 @@ test("the error does not ask for the zxid of a server that stays down", async ()
   expect(err).toMatch(/the zxid of S4 is not given.* --zxid 8,8,9,9,-\n/);
 });
 
+test("a deciding guess is not blamed on the order of the steps", async () => {
+  const { err } = await runOn("simulate --zxid 5,-,7 --leader 3 --fail 3 --start 2");
+  expect(err).toContain("the zxid of S2 is not given");
+  const marked = await runOn("simulate - --fail 3 --start 2", table.replace(",,follower", ",,down"));
+  expect(marked.err).toContain("the zxid of S2 is not given");
+});
+
 test("a guess does not decide a what-if either", async () => {
   const article = "explain --zxid 8,8,-,7,- --leader 3 --fail 3,5";
   const { code, err } = await runOn(`${article} --what-if 5.up`);
