@@ -107,3 +107,13 @@ test("the zxids and epochs that steps reach delete the same writes as the steps"
   });
   await fc.assert(law, sampleRuns(100));
 });
+
+test("a stored trace in which a follower got the write does not also say that the write is lost", async () => {
+  const trace = await simulate("--zxid 1:9,1:8,2:1 --epoch 1,1,2 --json");
+  // This is how 1.14.0 ran the epochs 1, 2 and 2.
+  const stored = trace.replace('"zxid":"0x100000008","epoch":1', '"zxid":"0x100000008","epoch":2');
+  expect(stored).not.toBe(trace);
+  const { out } = await run(["table", "-"], { stdin: stored });
+  expect(out.replace(/\s+/g, " ")).toMatch(/S2 lacked the writes with zxids 1:9/);
+  expect(out).not.toMatch(/lost|delete/);
+});

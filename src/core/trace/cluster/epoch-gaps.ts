@@ -10,7 +10,7 @@
 import { epochOf, makeZxid } from "../../zxid.ts";
 import type { TraceServer, ZxidRange } from "../format/events.ts";
 
-export type EpochServer = Pick<TraceServer, "zxid" | "epoch" | "log" | "assumed">;
+type EpochServer = Pick<TraceServer, "zxid" | "epoch" | "log" | "assumed">;
 
 export interface EpochServers {
   readonly servers: readonly EpochServer[];
@@ -20,7 +20,9 @@ export interface EpochServers {
 /** The zxids that an epoch began without, although a server of an older epoch has some of them. */
 export function findEpochGaps({ servers, committed }: EpochServers): ZxidRange[] {
   const waiting = servers.filter(({ zxid, epoch }) => epochOf(zxid) < epoch);
-  const witnesses = new Map(waiting.filter(({ assumed }) => !assumed).map(({ epoch, zxid }) => [epoch, zxid]));
+  // A trace without `assumed` does not say which epochs were stated, and its run had no gaps.
+  const stated = waiting.filter(({ assumed }) => assumed?.length === 0);
+  const witnesses = new Map(stated.map(({ epoch, zxid }) => [epoch, zxid]));
   const gaps: ZxidRange[] = [];
   for (const [epoch, began] of witnesses) {
     const epochStart = makeZxid(epoch, 0);
