@@ -1,11 +1,9 @@
 import type { ErrorCode, MessagePart } from "../../errors/error-codes.ts";
 import type { Path } from "../../errors/field-path.ts";
 import { summarizeSids } from "../../errors/quote-value.ts";
-import { sidsOf } from "../../lists.ts";
-import { isQuorum, supportOf } from "../../trace/cluster/quorum.ts";
 import { type Beginning, firstStartSteps, startsImplicitly } from "../beginning.ts";
 import type { Server, Step } from "../model/cluster.ts";
-import type { Report } from "../model/description.ts";
+import { hasQuorumWithout, type Report, votersIn } from "../model/description.ts";
 import type { WrittenStep } from "../model/written-step.ts";
 import { checkSidList, type ServerCondition } from "./steps.ts";
 
@@ -50,11 +48,6 @@ export function checkLeaderHasQuorum(
 ): void {
   const leader = servers.find(({ sid }) => sid === beginning.leader);
   if (!leader) return;
-  const members = servers.filter(({ sid }) => leader.members?.includes(sid) !== false);
-  const hasQuorumWithout = (off: readonly number[]) => {
-    const running = sidsOf(members).filter((sid) => !off.includes(sid));
-    return isQuorum(supportOf({ servers: members }, running));
-  };
   const starts = [...firstStartSteps(steps)];
   const typed = starts.filter(([, index]) => written[index]?.flag === "start");
   const [first] = typed;
@@ -63,7 +56,8 @@ export function checkLeaderHasQuorum(
   const offAnyway = off.filter((sid) => !offByFlags.includes(sid));
   // `checkInitialLeader` reports a leader that is started.
   if (!first || off.includes(leader.sid)) return;
-  if (hasQuorumWithout(off) || !hasQuorumWithout(offAnyway)) return;
+  const voters = votersIn({ servers: servers.filter(({ sid }) => leader.members?.includes(sid) !== false) });
+  if (hasQuorumWithout(off, voters) || !hasQuorumWithout(offAnyway, voters)) return;
   report({ path: ["steps", first[1]], fault: ["leaderLacksQuorum", leader.sid, offByFlags] });
 }
 
