@@ -193,14 +193,6 @@ describe("notices about the steps", () => {
     ["servers: 3\ndown: [3]", "--stop all"],
   ]);
 
-  testNotice("ignored-order", [
-    ["servers: 5", "--fail 1+2,3", { flag: "--fail", inTurn: "--fail 1,2 --fail 3" }],
-    ["servers: 5", "--then --pause 1,2+3", { flag: "--pause", inTurn: "--pause 1 --pause 2,3" }],
-    ["servers: 5", "--fail 1+2"],
-    ["servers: 5", "--fail 1,2"],
-    ["servers: 5", "--start 1+2,3"],
-  ]);
-
   test.each<Case>([
     ["servers: 3", "", { sids: [1, 2, 3], hasSteps: false, areStepsInFile: false }],
     ["servers: 3", "--fail 1", { sids: [1, 2, 3], hasSteps: true, areStepsInFile: false }],

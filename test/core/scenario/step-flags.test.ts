@@ -26,10 +26,12 @@ test("the error for a restart of a server that has never run names --start, whic
   expect((await call("simulate --servers 3 --start 1,2 --write 2 --start 3")).code).toBe(0);
 });
 
-test("--restart 1+2,3 is one step, and a note shows two", async () => {
+test("--restart 1+2,3 is refused with the flags for two steps and for one", async () => {
   const before = "--start 1+2+3 --fail 1,2,3";
-  expect(await stepsOf(`${before} --restart 1+2,3`)).toEqual(await stepsOf(`${before} --restart 1,2,3`));
-  expect((await call(`simulate ${before} --restart 1+2,3`)).err).toContain("use --restart 1,2 --restart 3\n");
+  const { code, err } = await call(`simulate ${before} --restart 1+2,3`);
+  const offers = [...err.matchAll(/use ([^;\n]+)/g)].map(([, flags]) => flags);
+  expect([code, offers]).toEqual([2, ["--restart 1,2 --restart 3", "--restart 1,2,3"]]);
+  for (const flags of offers) expect((await call(`simulate ${before} ${flags}`)).code).toBe(0);
   expect((await call(`simulate ${before} --restart 1+2+3`)).err).toBe("");
 });
 
