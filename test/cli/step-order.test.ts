@@ -156,9 +156,10 @@ test.each([
   ["--servers 5 --leader 3 --start 1,2", undefined],
   ["--servers 4 --observers 4 --leader 3 --start 1,4", undefined],
   ["--servers 3 --leader 3 --start 1,2 --protocol curator", undefined],
+  ["--servers 5 --leader 3 --members 1,2,3 --members 1,2,3,4,5 --start 1,4,5", undefined],
   ["-", "{ servers: 3, leader: 3, steps: [start: 1, start: 2] }"],
 ])("%s %s may start servers under the initial leader", async (flags, file) => {
-  expect((await simulate(flags, file)).steps).toMatch(/^start 1; start \d$/);
+  expect((await simulate(flags, file)).steps).toMatch(/^start 1; .*start \d/);
 });
 
 test.each([

@@ -12,6 +12,7 @@ test.each([
   ["--servers 5 --leader 5", "2/2/1", "1,2/3,4/5"],
   ["--servers 40,30,20,10", "2/2", "10,20/30,40"],
   ["--servers 10,20,30,40", "1/1/2", "10/20/30,40"],
+  ["--servers 10,20,30,40,50,60", "1/2/3", "10/20,30/40,50,60"],
   ["--zxid 8,8,7,7 --then", "2/2", "1,2/3,4"],
 ])("with %s, the partition %s means %s", async (ensemble, sizes, sides) => {
   const { trace, leader, note } = await simulate(`${ensemble} --partition ${sizes}`);

@@ -35,6 +35,7 @@ test.each([
   ["--zxid 8,8,-,7,- --leader 3 --fail 3,5", 2],
   ["--zxid 8,8,- --fail 3", 2],
   ["--zxid 9,8,- --down 3", 1],
+  ["--zxid 5,5,- --leader 3 --fail 1,2 --restart 1,2", 3],
   ["--zxid -,-,9 --leader 3 --fail 3", 2],
   ["--zxid 5,-,7 --leader 3 --write 1 --fail 3", 2],
 ])("%s runs, because no guess decides", async (flags, leader) => {

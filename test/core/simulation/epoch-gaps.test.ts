@@ -21,6 +21,7 @@ test("a write is deleted if a follower shows that the next epoch began without i
 test.each([
   ["the follower is in the old epoch", "--zxid 1:9,1:8,2:1 --epoch 1,1,2", undefined],
   ["the write's owner is in the new epoch", "--zxid 1:9,1:8,2:1 --epoch 2", undefined],
+  ["a server of a later epoch has it too", "--zxid 1:9,1:8,2:1,1:9,2:1 --epoch 1,2,2,3,2 --down 4", undefined],
   ["the servers of the new epoch differ", "--zxid 1:9,1:8,1:7,2:1,2:1 --epoch 1,2,2,2,2", undefined],
   [
     "a table leaves the follower's epoch open",
