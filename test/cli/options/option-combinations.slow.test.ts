@@ -91,7 +91,7 @@ const values: Record<string, string> = {
   "--restart": "2",
   "--pause": "3",
   "--resume": "2",
-  "--partition": "1/2",
+  "--partition": "S1/S2",
   "--write": "1",
   "--propose": "1",
   "--wipe": "2",
