@@ -50,6 +50,7 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
       const participants = raw.header.cluster.servers.filter(
         ({ sid, role }) => role === "participant" && isLooking(sid),
       );
+      const { mostHeard = statement.sids.length } = statement;
       const endOfStep = raw.all("step").find((step) => step.line > line)?.line ?? lines.length;
       return {
         "exactly these are LOOKING": haveSameServers(statement.sids, participants),
@@ -58,9 +59,7 @@ export function checkCaptionClaim(statement: CaptionStatement, raw: RawTrace, li
         "no voter collects more votes than stated": raw
           .all("tally")
           .filter((tally) => tally.line > line && tally.line < endOfStep && statement.sids.includes(tally.sid))
-          .every(
-            ({ supporters }) => supporters.filter((sid) => statement.sids.includes(sid)).length <= statement.mostHeard,
-          ),
+          .every(({ supporters }) => supporters.filter((sid) => statement.sids.includes(sid)).length <= mostHeard),
       };
     }
     case "states": {

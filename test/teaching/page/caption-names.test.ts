@@ -14,6 +14,14 @@ test("a leader that gives up is named, although it at once votes for its followe
   expect(captionsOf("partition", "zh-CN").join()).toContain("S1、S2 放弃原来的角色");
 });
 
+test("a caption says that votes cannot arrive only if that prevents a quorum", () => {
+  expect(captionsOf("split-in-half").join()).toContain(
+    "4 voters are LOOKING, but none can collect more than 2 votes. A quorum is 3.",
+  );
+  const leaderCutOff = { servers: 3, leader: 3, steps: [{ partition: [[3]] }] };
+  expect(captionsOf(leaderCutOff).join()).toContain("3 voters are LOOKING. A quorum is 2 votes.");
+});
+
 const names = String.raw`(S\d+(?:(?:, | and |-)S\d+)*)`;
 const givesUp = new RegExp(`${names} gives? up(?! after)`, "g");
 const hadRole = ({ type, from, to }: JsonLine) => type === "state" && to === "LOOKING" && from !== "DOWN";

@@ -148,14 +148,8 @@ test("a closing note does not call a server the leader after it has failed", () 
 });
 
 test.each([
-  ["split-in-half", "", "4 voters are LOOKING, but none can collect more than 2 votes. A quorum is 3."],
   [{ servers: 3, leader: 3 }, "cut-1-2@0,fail-3@1", "2 voters are LOOKING, but none can collect more than 1 vote."],
   [{ servers: 5, leader: 5 }, "split-1@0-0ms,heal@1,fail-5@2", "4 voters are LOOKING. A quorum is 3 votes."],
-  [
-    { servers: 3, leader: 3 },
-    "split-3@0",
-    "3 voters are LOOKING, but none can collect more than 2 votes. A quorum is 2.",
-  ],
 ])("in %j with the changes %j, a caption counts only the votes that can arrive", (scenario, changes, expected) => {
   expect(scenesOf(scenario, changes).map(({ caption }) => caption)).toContainEqual(expect.stringContaining(expected));
 });

@@ -107,10 +107,12 @@ function describeLooking(
   // Real logs may miss some servers, and the number of voters says little with weights or groups.
   if (view.trace.header.source === "log" || support.unit !== "votes") return {};
   const hasLeader = view.leadersAt(moment).length > 0;
+  const statement = { kind: "looking", sids, support, hasLeader, events: [view.lineBefore(moment)] } as const;
+  if (!network) return { statement };
   const columns = columnsOf(row, sids);
   const countHeardBy = (to: number) => columns.filter((from) => isLinked(network, from, to)).length;
-  const mostHeard = network ? Math.max(...columns.map(countHeardBy)) : sids.length;
-  return { statement: { kind: "looking", sids, support, hasLeader, mostHeard, events: [view.lineBefore(moment)] } };
+  const mostHeard = Math.max(...columns.map(countHeardBy));
+  return { statement: mostHeard < support.need ? { ...statement, mostHeard } : statement };
 }
 
 /** When the server first cast the vote that it holds. It casts the same vote again if it joins a newer election. */

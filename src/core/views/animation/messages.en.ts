@@ -28,8 +28,8 @@ type CaptionContent =
       readonly sids: readonly number[];
       readonly support: Support;
       readonly hasLeader: boolean;
-      /** The most of these voters whose messages reach one of them, including its own. */
-      readonly mostHeard: number;
+      /** The most votes that can reach one of these voters. Set if the network keeps that below a quorum. */
+      readonly mostHeard?: number;
     }
   /** Real logs have no steps, so a caption tells which servers are in a new state. */
   | { readonly kind: "states"; readonly groups: readonly StateGroup[] }
@@ -83,7 +83,7 @@ export const messages = {
     const { need } = support;
     if (!isQuorum(support))
       return hasLeader ? `${looking}.` : `${looking}. That is too few: a quorum is ${need} votes.`;
-    if (mostHeard === sids.length) return `${looking}. A quorum is ${plural(need, "vote")}.`;
+    if (mostHeard === undefined) return `${looking}. A quorum is ${plural(need, "vote")}.`;
     return `${looking}, but none can collect more than ${plural(mostHeard, "vote")}. A quorum is ${need}.`;
   },
   state: ({ sids, state }: StateGroup) => `${withVerb(sids, "is", "are")} ${state}.`,

@@ -13,7 +13,7 @@ export const messages: AnimationMessages = {
     const looking = `${sids.length} 台处于 LOOKING`;
     const { need } = support;
     if (!isQuorum(support)) return hasLeader ? `${looking}。` : `${looking}，票数不够：过半需要 ${need} 票。`;
-    if (mostHeard === sids.length) return `${looking}，过半需要 ${need} 票。`;
+    if (mostHeard === undefined) return `${looking}，过半需要 ${need} 票。`;
     return `${looking}，但每台最多只能得到 ${mostHeard} 票，过半需要 ${need} 票。`;
   },
   state({ sids, state }) {
