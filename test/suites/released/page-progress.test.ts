@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { loadProgress, saveScore } from "../../../src/teaching/page/progress.ts";
+import { loadProgress, saveAnswers, saveScore } from "../../../src/teaching/page/progress.ts";
 
 const key = "zk-elect:progress:1";
 
@@ -21,6 +21,14 @@ test("the page reads the progress that a browser has stored, and adds to it in t
   expect(loadProgress().done).toEqual(stored);
   saveScore("rounds", { right: 0, of: 3 });
   expect(JSON.parse(items[key])).toMatchObject({ done: { ...stored, rounds: { right: 0, of: 3 } } });
+});
+
+test("a quiz's answers are kept until its score replaces them", () => {
+  useStorage({});
+  saveAnswers("vote", [1]);
+  saveAnswers("rounds", [0, 2]);
+  saveScore("rounds", { right: 1, of: 3 });
+  expect(loadProgress()).toEqual({ done: { rounds: { right: 1, of: 3 } }, answers: { vote: [1] } });
 });
 
 test.each([

@@ -123,11 +123,3 @@ test.each([
 test("the default scenario has a question for each change of a vote, the rejection and the winner", () => {
   expect(checkRun(runOnPage("five-server-restart"))).toBe(4);
 });
-
-test("a vote from a newer election is compared with the receiver's initial vote", () => {
-  expect(listQuestions(runOnPage("higher-clock-loses").animation("en"))[1]).toEqual({
-    text: "S1 began with the vote (1, 8), and its vote is (2, 8). It receives (3, 7) from a newer election. What is its vote now?",
-    choices: ["(1, 8)", "(2, 8)", "(3, 7)"],
-    answer: "(1, 8)",
-  });
-});

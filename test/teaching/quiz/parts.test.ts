@@ -75,6 +75,10 @@ test("the questions on one table share a part, and the answers follow the last p
   expect(headings?.at(-1)).toBe("## Answers");
 });
 
+test("the question about S2's vote is not next to the one in which S4 receives that vote", async () => {
+  expect(await print("quiz --questions 8 -f markdown")).toMatch(/S2 has the vote.*^## Part 2 .*S4 has the vote/ms);
+});
+
 test("the open question, which rules out a leader, is not next to the question who leads", async () => {
   expect(await print("quiz --questions 2 -f markdown")).toMatch(/Who leads.*^## Part 2 of 2\n\n\*\*Your turn/ms);
 });
