@@ -76,5 +76,6 @@ test.each([
 test("servers that restart standalone leave one outage, which lasts", async () => {
   const { out } = await diagnose(readSpecialLogs("standalone-pods"));
   expect(out).toContain("Since 14:40:40: The ensemble has no leader.");
-  expect(out).not.toMatch(/Earlier|No client/);
+  expect(out).toContain("Since 14:40:28: S1 takes no part in the ensemble.");
+  expect(out).not.toMatch(/Earlier|No client|no clients/);
 });

@@ -73,3 +73,12 @@ test.each([
   const { incidents } = await diagnoseFiles({ "zookeeper-3.log": log });
   expect(incidents.flatMap(({ events: steps }) => steps.map(({ kind }) => kind))).not.toContain("stopped");
 });
+
+test.each([
+  ["en", /No client could write.*S3 took no part in the ensemble for 39 s.*S1 served no clients/s],
+  ["zh-CN", /所有客户端都无法写入.*S3 脱离了集群，持续 39.*S1 没有提供服务/s],
+])("only the absence of a server that ran standalone says nothing about its clients (%s)", async (language, story) => {
+  const files = replaceFailedStart(otherFailures["a start without server lines"], true);
+  const { out } = await run(["diagnose", ...Object.keys(files), "--lang", language], { files });
+  expect(out).toMatch(story);
+});
