@@ -34,6 +34,13 @@ test("an election that lasts to the end of the logs keeps the present tense", as
   );
 });
 
+test.each([
+  [3, /S2 was elected: .* S2 and S3 were LEADING at the same time\. $/],
+  [4, /^In election 4, S3 \(lost its quorum\) looked for a leader\. It found none\. $/],
+])("two leaders, and the failed election of the older one, are told in the past (election %i)", async (number, text) => {
+  expect(await explainElection("../incidents/186-split-brain", number, "--brief")).toMatch(text);
+});
+
 const recordings = ["paused-leader", "ensemble-restarts", "with-reconfigured-members", "left-behind", "partition"];
 
 test.each(

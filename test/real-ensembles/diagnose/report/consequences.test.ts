@@ -32,7 +32,7 @@ test("the advice to look into a stop is given once, also if the network then pro
 });
 
 /** S3 and S2 lead in turn, for a minute each. A leader either stops, or only loses its followers. */
-function replaceLeaders(doesStop: boolean): Record<string, string> {
+function replaceLeaders(stopTimes: readonly number[]): Record<string, string> {
   const takesOver = (at: number, sid: number) => leads(at, sid).filter(([, text]) => !text.startsWith("Notification"));
   const one = [starts(0, 1), ...follows(1, 1, 3)];
   let [old, next] = [
@@ -40,6 +40,7 @@ function replaceLeaders(doesStop: boolean): Record<string, string> {
     { sid: 2, log: [starts(0, 2), ...follows(1, 2, 3)] },
   ];
   for (const at of [60, 120, 180, 240]) {
+    const doesStop = stopTimes.includes(at);
     const loses = (sid: number): LogEntry[] => [losesLeader(at), ...(doesStop ? [broken(at, old.sid, sid)] : [])];
     one.push(...loses(1), ...rejoins(at, 1, next.sid));
     next.log.push(...loses(next.sid), ...takesOver(at, next.sid));
@@ -50,10 +51,11 @@ function replaceLeaders(doesStop: boolean): Record<string, string> {
 }
 
 test.each([
-  [true, "Check systemd, Kubernetes or the kernel's log for why S2 and S3 stopped."],
-  [false, "Check for long GC pauses"],
-])("repeated elections get advice about GC only if no stops explain them (stops: %s)", async (doesStop, fix) => {
-  const report = (await diagnose(replaceLeaders(doesStop))).replace(/\s+/g, " ");
+  [[60, 120, 180, 240], "Check systemd, Kubernetes or the kernel's log for why S2 and S3 stopped."],
+  [[60], "Check for long GC pauses"],
+  [[], "Check for long GC pauses"],
+])("repeated elections get advice about GC unless a stop explains each (stops: %j)", async (stopTimes, fix) => {
+  const report = (await diagnose(replaceLeaders(stopTimes))).replace(/\s+/g, " ");
   expect(report.split("[repeated-elections]")[1]).toContain(`Fix: ${fix}`);
 });
 

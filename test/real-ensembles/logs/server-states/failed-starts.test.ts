@@ -82,3 +82,13 @@ test.each([
   const { out } = await run(["diagnose", ...Object.keys(files), "--lang", language], { files });
   expect(out).toMatch(story);
 });
+
+test("if the logs end with a failed start, a peer's earlier refused connection dates the stop", async () => {
+  const files = replaceFailedStart(`${prefix}Invalid config, exiting abnormally`, false);
+  for (const name of ["zookeeper-1.log", "zookeeper-2.log"]) {
+    const [untilRepair = ""] = (files[name] ?? "").split(/^2027-01-05 11:53:[45]/m);
+    files[name] = untilRepair.replace(/^.*Connection broken.*\n(?:\D.*\n)*/gm, "");
+  }
+  const { incidents } = await diagnoseFiles(files);
+  expect(incidents.at(-1)).toMatchObject({ kind: "absence", sids: [3], from: expect.stringMatching(/11:53:1[23]/) });
+});

@@ -123,10 +123,13 @@ describe("restarts that are minutes apart", () => {
     expect(await seriesIn(logs)).toEqual(["error S1: 4 starts"]);
   });
 
-  test("are no note if the input shows a kill", async () => {
-    const dmesg = "Out of memory: Killed process 4242 (java) total-vm:4000000kB, anon-rss:2000000kB\n";
-    const { findings, explained } = await diagnoseFiles({ ...logsOf(logsWith(every(900, 3))), "dmesg.txt": dmesg });
+  test.each([
+    ["some server", "error", "Out of memory: Killed process 4242 (java) total-vm:4000000kB, anon-rss:2000000kB\n"],
+    ["this server", "error", `$ docker inspect --format '{{json .State}}' zoo1\n{"OOMKilled":true,"ExitCode":137}\n`],
+    ["another server", "note", `$ docker inspect --format '{{json .State}}' zoo3\n{"OOMKilled":true,"ExitCode":137}\n`],
+  ])("with a kill of %s are a(n) %s", async (_, severity, kill) => {
+    const { findings, explained } = await diagnoseFiles({ ...logsOf(logsWith(every(900, 3))), "kill.txt": kill });
     expect(findings.map(({ kind }) => kind)).toContain("killed");
-    expect([...findings, ...explained].find(({ kind }) => kind === "stopped-outside")?.severity).toBe("error");
+    expect([...findings, ...explained].find(({ kind }) => kind === "stopped-outside")?.severity).toBe(severity);
   });
 });
