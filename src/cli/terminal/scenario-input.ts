@@ -3,7 +3,6 @@ import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
 import { isArchiveName } from "../../real-ensembles/archives/detect-binary-format.ts";
-import type { Notify } from "../../wiring/input/caller.ts";
 import { buildCluster, loadDescriptionWithFlags, resolveInputName } from "../../wiring/input/load-scenario.ts";
 import { buildRerunArguments } from "../../wiring/input/to-command-line.ts";
 import type { Io } from "../../wiring/io.ts";
@@ -14,8 +13,6 @@ import { type ScenarioOptions, toScenarioFlags } from "../options/scenario-optio
 export interface ScenarioInput {
   readonly cluster: Cluster;
   readonly serverNames?: Description["names"];
-  /** Such as `fail leader = fail 5`. Only `why not` needs them. */
-  readonly resolvedRoles?: readonly string[];
   /** The file or the built-in scenario. */
   readonly name: string | undefined;
   /** The arguments that select this scenario again. Undefined if it came through a pipe. */
@@ -47,13 +44,9 @@ export async function loadScenarioInput(
   const name = await resolveInputName(names[0], flags, context);
   const loaded = await loadDescriptionWithFlags(name, flags, context.io, options);
   const description = isFromPrompt ? { ...loaded, notices: [], onlyStartedRun: false } : loaded;
-  const resolvedRoles: string[] = [];
-  const notify: Notify = (notice) =>
-    notice.kind === "fixed-roles" ? resolvedRoles.push(...notice.steps) : context.notify(notice);
   return {
-    cluster: await buildCluster(description, { ...options, notesDefaultStart: true, notesRoles: true }, notify),
+    cluster: await buildCluster(description, { ...options, notesDefaultStart: true }, context.notify),
     serverNames: description.names,
-    resolvedRoles,
     name,
     rerunArguments: buildRerunArguments(name, flags, options),
     hasScenarioArguments: names.length > 0 || flagsToArgv(flags, options).length > 0,

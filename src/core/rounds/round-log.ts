@@ -115,8 +115,6 @@ export interface Section {
 export interface RoundLog {
   readonly header: Header;
   readonly sections: Section[];
-  /** The transactions and their final outcomes, except those already committed when the trace began. */
-  readonly batches: readonly Batch[];
   readonly proposed: ProposalOutcomes;
   /** Empty for real logs. */
   readonly outcomes: readonly WriteOutcome[];

@@ -9,10 +9,6 @@ export interface Batch {
   readonly proposed: ProposeEvent | undefined;
   /** The servers that have them in their log now, in ascending order. */
   readonly servers: readonly number[];
-  /** The servers that have them only in their data tree, because a TRUNC removed what a snapshot contains. */
-  readonly inTree: readonly number[];
-  /** One event for each server that discarded them while it synchronized. */
-  readonly dropped: readonly PhaseEvent[];
   /** Either a quorum logged them, or a new leader started serving with them. */
   readonly committed: CommitEvent | PhaseEvent | undefined;
   /** A newer leader started serving without them. Even committed transactions can be lost this way. */
@@ -34,7 +30,6 @@ interface Entry {
   readonly proposed: ProposeEvent | undefined;
   committed: CommitEvent | PhaseEvent | undefined;
   lost: PhaseEvent | undefined;
-  dropped: readonly PhaseEvent[];
 }
 
 type Holders = (range: ZxidRange) => number[];
@@ -54,22 +49,19 @@ export class Batches {
     this.#changed.clear();
   }
 
-  /**
-   * In zxid order. `logged` finds the servers that have a batch in their log, and `inTree` those with it only in
-   * memory.
-   */
-  select(isWanted: BatchFilter, logged: Holders, inTree: Holders): Batch[] {
-    return this.#entries.filter(isWanted).map((entry) => batchOf(entry, logged, inTree));
+  /** In zxid order. `logged` finds the servers that have a batch in their log. */
+  select(isWanted: BatchFilter, logged: Holders): Batch[] {
+    return this.#entries.filter(isWanted).map((entry) => batchOf(entry, logged));
   }
 
-  takeChanged(logged: Holders, inTree: Holders): Batch[] {
+  takeChanged(logged: Holders): Batch[] {
     const changed = [...this.#changed].sort((a, b) => (a.first < b.first ? -1 : 1));
     this.#changed = new Set();
-    return changed.map((entry) => batchOf(entry, logged, inTree));
+    return changed.map((entry) => batchOf(entry, logged));
   }
 
   propose([first, last]: ZxidRange, proposed: ProposeEvent | undefined, lost: PhaseEvent | undefined): void {
-    const entry = { first, last, proposed, committed: undefined, lost, dropped: [] };
+    const entry = { first, last, proposed, committed: undefined, lost };
     // A quorum of empty disks uses an old epoch again. The new transactions then take the place of the lost ones.
     const reused = this.#within([first, last]);
     for (const old of reused) this.#open.delete(old);
@@ -82,14 +74,8 @@ export class Batches {
     for (const entry of this.#within(range)) if (!entry.committed) this.#changed.add(entry);
   }
 
-  dropped(range: ZxidRange, event: PhaseEvent): void {
-    for (const entry of this.#within(range)) {
-      entry.dropped = [...entry.dropped, event];
-      this.#changed.add(entry);
-    }
-  }
-
-  keptInTree(range: ZxidRange): void {
+  /** A server has removed the transactions from its log. */
+  dropped(range: ZxidRange): void {
     for (const entry of this.#within(range)) this.#changed.add(entry);
   }
 
@@ -158,7 +144,7 @@ export class Batches {
   }
 }
 
-function batchOf({ first, last, proposed, committed, lost, dropped }: Entry, logged: Holders, inTree: Holders): Batch {
+function batchOf({ first, last, proposed, committed, lost }: Entry, logged: Holders): Batch {
   const range: ZxidRange = [first, last];
-  return { range, proposed, servers: logged(range), inTree: inTree(range), dropped, committed, lost };
+  return { range, proposed, servers: logged(range), committed, lost };
 }

@@ -10,7 +10,6 @@ export interface PartitionLeaderChange {
   readonly partition: string;
   /** The new leader, or the replaced leader that accepted a write. */
   readonly sid: number;
-  readonly was: number | null;
   readonly committedLost: number;
   /** `kept` and `lost` count uncommitted records. */
   readonly kept: number;
@@ -135,7 +134,7 @@ class PartitionReplay {
     const log = this.#copies.get(sid);
     if (log) log.records = [...log.records, { id: line, from, to }];
     if (this.#current.leader === sid) return;
-    this.changes.push({ partition: this.#partition, sid, was: sid, committedLost: 0, kept: 0, lost: to - from, line });
+    this.changes.push({ partition: this.#partition, sid, committedLost: 0, kept: 0, lost: to - from, line });
   }
 
   #commit({ sid, from, to }: EventOf<"records">): void {
@@ -157,7 +156,6 @@ class PartitionReplay {
     this.changes.push({
       partition: this.#partition,
       sid,
-      was: before.leader,
       line,
       committedLost: Math.max(0, committed - shared),
       kept: Math.max(0, shared - committed),

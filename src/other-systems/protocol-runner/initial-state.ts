@@ -18,8 +18,8 @@ export function createInitialState<S, M extends Message, E extends UntimedEvent,
   cluster: Cluster,
   options: O,
 ): InitialState<S, M, E, O> {
-  const { servers, leader, timing, steps } = cluster;
-  const ensemble: Ensemble<O> = { servers, leader, timing, options };
+  const { servers, leader, steps } = cluster;
+  const ensemble: Ensemble<O> = { servers, leader, options };
   const states = new Map(protocol.begin(ensemble));
   if (leader === null) return { ensemble, states, up: [], timers: [] };
   const startedLater = new Set(steps.flatMap(({ action }) => (action.kind === "start" ? action.sids : [])));

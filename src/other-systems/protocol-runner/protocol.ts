@@ -86,7 +86,6 @@ export interface Ensemble<O> {
   /** In sid order. */
   readonly servers: readonly ConfiguredServer[];
   readonly leader: number | null;
-  readonly timing: { readonly tickTime: number };
   /** With defaults filled in. */
   readonly options: O;
 }

@@ -88,7 +88,7 @@ function buildRun(trace: RaftTrace): RaftRun {
 export function configOf({ cluster }: RaftTrace["header"]): Config {
   const { servers, leader = null } = cluster;
   const options: RaftOptions = { electionTimeout: [1, 1], heartbeat: 1, preVote: false, checkQuorum: false };
-  const [first] = createInitialServers({ servers, leader, timing: { tickTime: 1 }, options }).values();
+  const [first] = createInitialServers({ servers, leader, options }).values();
   if (!first) throw new Error("a trace without servers");
   return first.config;
 }

@@ -267,8 +267,8 @@ describe("two leaders", () => {
       [],
     ],
     ["the old one crashes in a simulation", { header: {} }, bothThen(crashes(1)), ["10 ms"], []],
-    ["the old one is found crashed", {}, bothThen(crashes(1)), [], ["S1 7-7 line 9"]],
-    ["the old one is heard in another state", {}, bothThen(heard(1, "LOOKING")), [], ["S1 7-7 line 9"]],
+    ["the old one is found crashed", {}, bothThen(crashes(1)), [], ["S1 7-7"]],
+    ["the old one is heard in another state", {}, bothThen(heard(1, "LOOKING")), [], ["S1 7-7"]],
     ["the new one is found crashed", {}, bothThen(crashes(2)), ["10 ms"], []],
     ["the new one is heard in another state", {}, bothThen(heard(2, "LOOKING")), ["about 10 ms"], []],
     [
@@ -285,38 +285,36 @@ describe("two leaders", () => {
       ["about 10 ms"],
       [],
     ],
-    ["the old one has no log", {}, guessedFirst(), [], ["S1 6-6 line "]],
+    ["the old one has no log", {}, guessedFirst(), [], ["S1 6-6"]],
     [
       "the old one hands over, and is found crashed",
       led,
       [state(2, "LEADING", "reconfigured"), crashes(3)],
       [],
-      ["S3 1-1 line 3"],
+      ["S3 1-1"],
     ],
-    ["the result doubts the old one", doubts(1), both, [], ["S1 7-7 line "]],
+    ["the result doubts the old one", doubts(1), both, [], ["S1 7-7"]],
     ["the result doubts the new one", doubts(2), both, ["10 ms"], []],
     ["a follower's log shows that the old one goes on", { servers: 5 }, followedFirst({}), ["10 ms"], []],
-    ["that follower has no log", { servers: 5 }, followedFirst({ inferred: true }), [], ["S1 9-9 line 11"]],
+    ["that follower has no log", { servers: 5 }, followedFirst({ inferred: true }), [], ["S1 9-9"]],
     [
       "only an observer stays with the old one",
       { servers: [{}, {}, observer] },
       [starts(1, 2, 3), wins(1), decides(3, 1), state(3, "OBSERVING", "elected"), wins(2), crashes(1)],
       [],
-      ["S1 9-9 line 11"],
+      ["S1 9-9"],
     ],
     [
       "a server follows the new one",
       { servers: 5 },
       [starts(1, 2, 3), wins(1), follows(3, 2), wins(2), crashes(1)],
       [],
-      ["S1 9-9 line 11"],
+      ["S1 9-9"],
     ],
   ])("overlap, or the old one becomes unknown, if %s", (_, setting, story, overlaps, unknown) => {
     const found = timeline({ ...inLogs, ...setting }, story);
     expect(found.overlaps.map(({ ms, isTimed }) => `${isTimed ? "" : "about "}${ms} ms`)).toEqual(overlaps);
-    expect(found.unknownStretches.map(({ sid, from, to, events }) => `S${sid} ${from}-${to} line ${events}`)).toEqual(
-      unknown,
-    );
+    expect(found.unknownStretches.map(({ sid, from, to }) => `S${sid} ${from}-${to}`)).toEqual(unknown);
   });
 
   test("are proved by the lines at which each began, and at which one ended", () => {

@@ -24,12 +24,11 @@ function track(head: Header, ...events: TraceEvent[]): HistoryTracker {
   return history;
 }
 
-/** Formats a batch as `1:9-1:10 on 1,3: open`, followed by the servers that dropped it. */
+/** Formats a batch as `1:9-1:10 on 1,3: open`. */
 function brief(batch: Batch): string {
   const [first, last] = batch.range;
   const zxids = first === last ? zxidText(first) : `${zxidText(first)}-${zxidText(last)}`;
-  const dropped = batch.dropped.map(({ sid }) => sid).join();
-  return `${zxids} on ${batch.servers.join() || "nobody"}: ${batchOutcomeOf(batch)}${dropped && `, dropped by ${dropped}`}`;
+  return `${zxids} on ${batch.servers.join() || "nobody"}: ${batchOutcomeOf(batch)}`;
 }
 
 const batches = (history: HistoryTracker) => history.batches().map(brief);
@@ -104,12 +103,12 @@ describe("synchronization", () => {
   });
 
   test("TRUNC immediately drops the transactions that the leader never had", () => {
-    expect(batches(track(five(), ...lost, truncated))).toEqual(["1:9-1:10 on nobody: lost, dropped by 3"]);
+    expect(batches(track(five(), ...lost, truncated))).toEqual(["1:9-1:10 on nobody: lost"]);
   });
 
   test("a partial TRUNC splits the batch", () => {
     const part = phase(300, 3, "synchronization", 5, 2, { zxid: "1:9", mode: "TRUNC", discarded: ["1:10"] });
-    expect(batches(track(five(), ...lost, part))).toEqual(["1:9 on 3: lost", "1:10 on nobody: lost, dropped by 3"]);
+    expect(batches(track(five(), ...lost, part))).toEqual(["1:9 on 3: lost", "1:10 on nobody: lost"]);
   });
 
   test("DIFF reaches the disk with currentEpoch, unless a new election starts first", () => {
@@ -131,7 +130,7 @@ describe("synchronization", () => {
       }),
       serves(301, 3, 5, 2, 1),
     );
-    expect(batches(history)).toEqual(["1:9-1:10 on nobody: lost, dropped by 3", "2:1-2:2 on 3,5: open"]);
+    expect(batches(history)).toEqual(["1:9-1:10 on nobody: lost", "2:1-2:2 on 3,5: open"]);
     expect(history.standings.get(3)).toEqual({ lastZxid: z("2:2"), acceptedEpoch: 1, currentEpoch: 2 });
   });
 });

@@ -21,7 +21,7 @@ function fiveServers(preVote = false, second = zxid(2, 8)): Ensemble<RaftOptions
     epoch: 2,
     role: "participant" as const,
   }));
-  return { servers, leader: null, timing: { tickTime: 2000 }, options: { ...options, preVote } };
+  return { servers, leader: null, options: { ...options, preVote } };
 }
 
 type RaftEffect = Effect<RaftMessage, RaftEvent>;

@@ -12,7 +12,7 @@ import type { Reply, Request } from "../../../src/other-systems/zookeeper-client
 /** Returns a cluster of three servers without a leader, for a protocol that uses the ZooKeeper service. */
 export function threeServers<O>(options: O): Ensemble<O> {
   const servers = [1, 2, 3].map((sid) => ({ sid, zxid: 0n, epoch: 0, role: "participant" as const }));
-  return { servers, leader: null, timing: { tickTime: 2000 }, options };
+  return { servers, leader: null, options };
 }
 
 /**

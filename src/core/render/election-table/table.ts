@@ -106,9 +106,8 @@ export interface ElectedBy {
   readonly voters: readonly number[];
   /** Such as `3 of 5 votes`. */
   readonly count: string;
-  /** Lines about the wait for a better vote. Empty, and `waitMs` is 0, if there is no wait to show. */
+  /** Lines about the wait for a better vote. Empty if there is no wait to show. */
   readonly wait: readonly string[];
-  readonly waitMs: number;
 }
 
 /** `elected` is a leader that does not serve yet. */

@@ -63,13 +63,11 @@ function electedBy(
   const decided = election?.decisions.find(({ sid }) => sid === cause.leader);
   const counted = election?.quorumAt.get(cause.leader);
   const waitMs = decided && counted !== undefined ? decided.t - counted : 0;
-  const isWait = waitMs >= minShownWaitMs;
   return {
     leader,
     voters,
     count: messages.votes(support),
-    wait: isWait ? messages.waited(waitMs) : [],
-    waitMs: isWait ? waitMs : 0,
+    wait: waitMs >= minShownWaitMs ? messages.waited(waitMs) : [],
   };
 }
 

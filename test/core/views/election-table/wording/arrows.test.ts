@@ -34,10 +34,14 @@ test.each<[string, string, Ensemble, string[]]>([
 });
 
 test.each([
-  ["20 ms after its quorum", `${allVote}; S3 counts 2,3; 21`, { leader: 2, voters: [0, 1, 2], waitMs: 20 }],
-  ["19 ms after it", `${allVote}; S3 counts 2,3; 20`, { waitMs: 0, wait: [] }],
-  ["after a count that is too low", `${allVote}; S3 counts 3; 201`, { waitMs: 0 }],
-  ["after its follower", `${allVote}; S3 counts 2,3; 101 S1 elects 3 1,3; 201`, { waitMs: 200 }],
+  [
+    "20 ms after its quorum",
+    `${allVote}; S3 counts 2,3; 21`,
+    { leader: 2, voters: [0, 1, 2], wait: messages.waited(20) },
+  ],
+  ["19 ms after it", `${allVote}; S3 counts 2,3; 20`, { wait: [] }],
+  ["after a count that is too low", `${allVote}; S3 counts 3; 201`, { wait: [] }],
+  ["after its follower", `${allVote}; S3 counts 2,3; 101 S1 elects 3 1,3; 201`, { wait: messages.waited(200) }],
   ["without a quorum in the row above", `${allStart}; 201`, undefined],
   ["below a rival's quorum", `${allStart}; S1 votes 2; 201`, undefined],
 ])("the arrows to a leader fit a decision %s", (_, script, arrows) => {
