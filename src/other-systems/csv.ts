@@ -1,3 +1,4 @@
+import { textOf } from "../core/formats/object-type-guards.ts";
 import { formatCsvLine } from "../core/render/csv.ts";
 import { sanitize } from "../core/text/strip-control-characters.ts";
 
@@ -25,11 +26,7 @@ export function eventsToCsv(events: readonly object[], known: readonly string[])
 
 function fieldsOf(name: string, value: unknown): [string, string][] {
   if (value === null || value === undefined) return [];
-  if (Array.isArray(value)) return [[name, value.map(itemText).join(" ")]];
+  if (Array.isArray(value)) return [[name, value.map(textOf).join(" ")]];
   if (typeof value !== "object") return [[name, String(value)]];
   return Object.entries(value).flatMap(([key, part]) => fieldsOf(name === "" ? key : `${name}.${key}`, part));
-}
-
-function itemText(item: unknown): string {
-  return typeof item === "object" ? JSON.stringify(item) : String(item);
 }

@@ -25,6 +25,11 @@ export function serversInOrder(sids: readonly number[]): string {
   return sids.map((sid) => `S${sid}`).join(", ");
 }
 
+/** "S1 is", "S1-S3 are" */
+export function withVerb(sids: readonly number[], one: string, many: string): string {
+  return `${shortServers(sids)} ${pluralForm(sids, one, many)}`;
+}
+
 /** The form of "to be" for a subject of this size. */
 export function be(of: number | readonly unknown[], isPast: boolean): string {
   return isPast ? pluralForm(of, "was", "were") : pluralForm(of, "is", "are");

@@ -54,7 +54,7 @@ function holdsBigint(value: unknown): boolean {
   return false;
 }
 
-function voteJson({ leader, zxid, peerEpoch }: Vote): object {
+export function voteJson({ leader, zxid, peerEpoch }: Vote) {
   return { leader, zxid: hexZxid(zxid), peerEpoch };
 }
 

@@ -1,6 +1,7 @@
 import { formatCsvLine } from "../../render/csv.ts";
 import type { RoundLog, Section, ServerRound } from "../../rounds/round-log.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
+import { voteJson } from "../../trace/format/encode-as-ndjson.ts";
 import type {
   CommitEvent,
   EpochEvent,
@@ -9,7 +10,6 @@ import type {
   ProposeEvent,
   RefuseEvent,
   TallyEvent,
-  Vote,
   ZxidRange,
 } from "../../trace/format/events.ts";
 import { toValidRanges } from "../../writes/zxid-set.ts";
@@ -47,7 +47,7 @@ export function roundLogToCsv(roundLog: RoundLog, selection: RoundSelection): st
     const records = shown.flatMap(({ round, rows }) => rows.flatMap((row) => rowRecords(round, row, writtenTallies)));
     for (const { t, sid, electionEpoch, round, leader, via, vote, supporters } of section.decisions) {
       const decided = { t, server: sid, electionEpoch, round, event: "decide", by: via };
-      records.push({ ...decided, ...voteFields(vote), leader, supporters: supporters.join(" ") });
+      records.push({ ...decided, ...voteJson(vote), leader, supporters: supporters.join(" ") });
     }
     if (phases) records.push(...buildZabCsvRecords(section));
     for (const record of records) {
@@ -75,12 +75,12 @@ function rowRecords(
       state,
       outcome,
       by: sanitize(by),
-      ...voteFields(event.vote),
+      ...voteJson(event.vote),
     };
   });
   if (cast) {
     const { t, electionEpoch, by } = cast;
-    records.push({ t, electionEpoch, round, server: sid, event: "vote", by, ...voteFields(cast.vote) });
+    records.push({ t, electionEpoch, round, server: sid, event: "vote", by, ...voteJson(cast.vote) });
   }
   if (tally && !writtenTallies.has(tally)) {
     writtenTallies.add(tally);
@@ -92,16 +92,12 @@ function rowRecords(
       round,
       server: sid,
       event: "tally",
-      ...voteFields(tally.vote),
+      ...voteJson(tally.vote),
       supporters,
       quorum,
     });
   }
   return records;
-}
-
-function voteFields({ leader, zxid, peerEpoch }: Vote): Record {
-  return { leader, zxid: hexZxid(zxid), peerEpoch };
 }
 
 const zabColumns = ["epoch", "was", "mode", "why", "had", "drops", "gets", "count"] as const;

@@ -9,7 +9,7 @@ import { isQuorum } from "../../trace/cluster/quorum.ts";
 import type { StepAction } from "../../trace/format/events.ts";
 import type { ZooKeeperSegment, ZooKeeperView } from "../../trace/trace-view.ts";
 import { findRowsOfAllSteps } from "../election-table/rows/build-rows.ts";
-import type { CellState } from "../election-table/rows/cells.ts";
+import { findCandidate } from "../election-table/rows/cells.ts";
 import { type Row, splitFirstRound, votesIn } from "../election-table/rows/row.ts";
 import { buildElectionTable, createHeaderJoiner } from "../election-table/wording/render-rows.ts";
 import { chooseElectionTableNotation } from "../notation.ts";
@@ -179,17 +179,10 @@ function toListCell(list: OwnList): ElectionTableCell {
   return { text: list ? formatList(list) : "-" };
 }
 
-/** Returns the leader or candidate that the server supports. */
-function choiceOf(sid: number, cell: CellState): number | null {
-  if (cell.kind === "vote") return cell.vote.leader;
-  if (cell.kind === "follows") return cell.leader;
-  return cell.kind === "leads" || cell.kind === "elected" ? sid : null;
-}
-
 /** Counts the followers of each leader and the votes for each candidate, by the list of that leader or candidate. */
 function countSupport({ cellStates, moment }: Row, view: ZooKeeperView, lists: MemberLists): OwnSupport[] {
   const choices = [...cellStates].flatMap(([sid, cell]) => {
-    const choice = choiceOf(sid, cell);
+    const choice = findCandidate(sid, cell);
     return choice === null ? [] : [{ sid, choice, isVote: cell.kind === "vote" }];
   });
   return groupBy(choices, ({ choice, isVote }) => `${choice} ${isVote}`).flatMap((same) => {

@@ -1,5 +1,6 @@
 import { findUtf16 } from "../../../core/text/decode.ts";
 import { shortenLongRuns } from "../../logs/long-words.ts";
+import { concatChunks } from "../../logs/repair/chunks.ts";
 
 export interface FileHead {
   readonly head: string;
@@ -46,14 +47,6 @@ function firstLines(text: string): string {
   const lineEnd = /\r\n?|\n/g;
   for (let count = 0; count < maxHeadLines; count++) if (!lineEnd.test(text)) return text;
   return text.slice(0, lineEnd.lastIndex);
-}
-
-async function* concatChunks(
-  first: readonly Uint8Array[],
-  rest: AsyncIterator<Uint8Array>,
-): AsyncGenerator<Uint8Array> {
-  yield* first;
-  for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 
 /** In characters. Reading stops after this. */

@@ -30,13 +30,14 @@ export async function peek(
 ): Promise<{ first: Uint8Array | undefined; all: AsyncGenerator<Uint8Array> }> {
   const rest = chunks[Symbol.asyncIterator]();
   const { done, value } = await rest.next();
-  return done ? { first: undefined, all: noChunks() } : { first: value, all: prependChunk(value, rest) };
+  return { first: done ? undefined : value, all: concatChunks(done ? [] : [value], rest) };
 }
 
-async function* noChunks(): AsyncGenerator<Uint8Array> {}
-
-export async function* prependChunk(first: Uint8Array, rest: AsyncIterator<Uint8Array>): AsyncGenerator<Uint8Array> {
-  yield first;
+export async function* concatChunks(
+  first: readonly Uint8Array[],
+  rest: AsyncIterator<Uint8Array>,
+): AsyncGenerator<Uint8Array> {
+  yield* first;
   for (let next = await rest.next(); !next.done; next = await rest.next()) yield next.value;
 }
 

@@ -7,7 +7,7 @@ import { exceptionLine, frameLine, stackTraceLine } from "../layout/stack-traces
 import { shortenLongRuns } from "../long-words.ts";
 import { findTimestamps } from "../time/parse-timestamp.ts";
 import { dayMs } from "../time/time-zone.ts";
-import { mapLines, peek, prependChunk, stripCarriageReturn } from "./chunks.ts";
+import { concatChunks, mapLines, peek, stripCarriageReturn } from "./chunks.ts";
 import { detectHeadings, normalizeServerHeadings } from "./server-headings.ts";
 import { hasSplitHeaders, isJavaUtilLogging, joinSplitHeaders, joinTwoLineEntries } from "./two-line-entries.ts";
 import {
@@ -111,7 +111,7 @@ async function repairExport(
 ): Promise<RepairedLog> {
   const { held, isWhole: isComplete, rest } = await readWholeText(chunks);
   const found = isComplete ? read(held.toString("utf8")) : undefined;
-  if (!found) return repairLines(prependChunk(held, rest), meaningOf, file);
+  if (!found) return repairLines(concatChunks([held], rest), meaningOf, file);
   const { chunks: arrangedLines, numberOf } = await repairLines(toChunks(found.lines, "utf8"), meaningOf, file);
   const lineCount = countLines(held);
   return { chunks: arrangedLines, numberOf: (line) => found.numbers[numberOf(line) - 1] ?? 1, lineCount };

@@ -4,7 +4,7 @@ import { escapeJsonForTerminal } from "../../../errors/quote-value.ts";
 import type { Language } from "../../../messages/languages.ts";
 import type { CandidateCount } from "../../../messages/vote-counts.ts";
 import { shownSupportOf } from "../../../trace/cluster/quorum.ts";
-import type { Vote } from "../../../trace/format/events.ts";
+import { voteJson } from "../../../trace/format/encode-as-ndjson.ts";
 import type { ZooKeeperView } from "../../../trace/trace-view.ts";
 import { hexZxid } from "../../../zxid.ts";
 import { decidingRuleOf } from "../notes/vote-change-reasons.ts";
@@ -109,15 +109,11 @@ function buildCell(
   return {
     sid,
     state,
-    vote: cell.kind === "vote" ? buildVote(cell.vote) : null,
+    vote: cell.kind === "vote" ? voteJson(cell.vote) : null,
     changedBy,
     follows: "leader" in cell ? cell.leader : null,
     isEstablished: state === "LEADING" ? cell.kind === "leads" : null,
   };
-}
-
-function buildVote({ leader, zxid, peerEpoch }: Vote): ElectionTableDocumentCell["vote"] {
-  return { leader, zxid: hexZxid(zxid), peerEpoch };
 }
 
 function listCounts({ cause, moment, voters, support = [] }: Row, view: ZooKeeperView): readonly CandidateCount[] {

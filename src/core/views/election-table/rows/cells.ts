@@ -76,7 +76,8 @@ export function countSupport(
   return counts.sort(byMostSupport);
 }
 
-function findCandidate(sid: number, cell: CellState): number | null {
+/** Returns the leader or candidate that the server supports. */
+export function findCandidate(sid: number, cell: CellState): number | null {
   if (cell.kind === "vote") return cell.vote.leader;
   if (cell.kind === "follows") return cell.leader;
   return cell.kind === "leads" || cell.kind === "elected" ? sid : null;
