@@ -64,8 +64,8 @@ export function findLogEncoding(bytes: Uint8Array): string {
 
 /** Decodes the file names of an archive. One guess for all names is more reliable than one for each. */
 export function decodeNames(names: readonly Uint8Array[]): string[] {
-  const others = names.filter((name) => !isUtf8(name));
-  const encoding = others.length === 0 ? "utf-8" : guessEncoding(Buffer.concat(others), fileEncodings);
+  const lines = names.filter((name) => !isUtf8(name)).flatMap((name) => [name, Uint8Array.of(newline)]);
+  const encoding = lines.length === 0 ? "utf-8" : guessEncoding(Buffer.concat(lines), fileEncodings);
   return names.map((name) => new TextDecoder(isUtf8(name) ? "utf-8" : encoding).decode(name));
 }
 
@@ -88,11 +88,22 @@ function isUtf8(bytes: Uint8Array, options?: { stream: boolean }): boolean {
   }
 }
 
-/** ASCII is the same in all candidates, so the sample begins at the first line with another character. */
+/** No byte of a Chinese character is below 0x40, apart from the two digits in GB18030's characters of four bytes. */
+const wordBytes = /(?:[\x81-\xfe]\d[\x81-\xfe]\d|[\x40-\xff])+/g;
+
+/**
+ * The detector sees only the words that are not ASCII, and each word once. It would take a Chinese word for Western
+ * text if much ASCII surrounded it, or if it were repeated.
+ */
 function guessEncoding(bytes: Uint8Array, candidates: readonly string[]): string {
   const firstOther = bytes.findIndex((byte) => byte >= 0x80);
-  const lineStart = bytes.lastIndexOf(newline, firstOther) + 1;
-  return detect(bytes.subarray(lineStart, firstOther + sampleLength), candidates);
+  const start = Math.max(0, firstOther - sampleLength);
+  const sample = Buffer.from(bytes.subarray(start, firstOther + sampleLength)).toString("latin1");
+  const words = [...new Set(sample.match(wordBytes))].filter((word) => /[\x80-\xff]/.test(word));
+  // The detector accepts half a character only at the very end.
+  const end = /[\x80-\xff]$/.test(sample) ? "" : "\n";
+  // It scores pairs of bytes, and guesses short tables best with these separators.
+  return detect(Buffer.from(`,${words.join("\n,")}${end}`, "latin1"), candidates);
 }
 
 /** Returns the last candidate if none fits, and "utf-8" for binary data. Invalid bytes then become U+FFFD. */

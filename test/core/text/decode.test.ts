@@ -3,7 +3,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
-import { decodeLogText, decodeStream } from "../../../src/core/text/decode.ts";
+import { decodeLogText, decodeNames, decodeStream } from "../../../src/core/text/decode.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { slowTest } from "../../support/tiers.ts";
 
@@ -41,6 +41,33 @@ test("Chinese words are found after many lines of ASCII", () => {
   const ascii = "2026-11-22 16:55:42,001 [myid:1] - INFO  [main:QuorumPeer@1] - LOOKING\n".repeat(800);
   const log = Buffer.concat([Buffer.from(ascii), Buffer.from("bedcbef8c1acbdd30a", "hex")]);
   expect(decodeLogText(log)).toBe(`${ascii}拒绝连接\n`);
+});
+
+describe.each([
+  ["GBK", "故障", "b9cad5cf"],
+  ["GBK", "服务器", "b7fecef1c6f7"],
+  ["GB18030", "服务器\u00a0", "b7fecef1c6f781308432"],
+  ["Big5", "節點", "b860c249"],
+  ["Windows-1252", "Köln", "4bf66c6e"],
+])("in %s, the word %s", (_, word, hex) => {
+  const encode = (text: string) =>
+    Buffer.from(text.replaceAll(word, Buffer.from(hex, "hex").toString("latin1")), "latin1");
+
+  test("is read in the names of an archive, next to a name in UTF-8", () => {
+    const names = [1, 2, 3, 4, 5].map((sid) => `${word}/zk${sid}/logs/zookeeper-root-server.out`);
+    expect(decodeNames([...names.map(encode), Buffer.from("说明.txt")])).toEqual([...names, "说明.txt"]);
+  });
+
+  test.each([
+    ["once in much ASCII", `title: ${word}\nservers:\n${"  - sid: 1\n    zxid: 8\n".repeat(5)}`],
+    ["in many rows", `sid,zxid,notes\n${`1,8,${word}\n`.repeat(9)}`],
+  ])("is read if it stands %s", async (_, text) => {
+    expect(await decodeInChunks(encode(text), 1 << 16)).toBe(text);
+  });
+});
+
+test("GBK that is cut inside its last character stays GBK", () => {
+  expect(decodeLogText(Buffer.from("bedcbef8c1acbdd30abedcbe", "hex"))).toBe("拒绝连接\n拒\ufffd");
 });
 
 test("UTF-8 that is cut inside its last character stays UTF-8", () => {
