@@ -100,6 +100,15 @@ describe("a column with an unknown heading", () => {
     expect(await simulate(withColumn("state", "up", cell))).toEqual({ leader: 1, note: "" });
   });
 
+  test.each([
+    ["role", "participant"],
+    ["角色", "Follower"],
+  ])("is refused next to the column %s, which does not say who runs", async (heading, role) => {
+    const tableWith = (name: string) => withColumn(`${heading},${name}`, `${role},up`, `${role},down`);
+    expect((await simulate(tableWith("etat"))).note).toContain("rename the column to state");
+    expect((await simulate(tableWith("state"))).leader).toBe(1);
+  });
+
   test.each(["-", "N/A", "Off", "up", "slow disk"])("is harmless if it says %s", async (cell) => {
     expect((await simulate(withColumn("etat", "up", cell))).leader).toBe(3);
   });
