@@ -4,7 +4,8 @@ import { join } from "node:path";
 import fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { decodeLogText, decodeNames, decodeStream } from "../../../src/core/text/decode.ts";
-import { runIn } from "../../cli/fake-io.ts";
+import { readInputText } from "../../../src/real-ensembles/files/file-system.ts";
+import { fakeIo, runIn } from "../../cli/fake-io.ts";
 import { slowTest } from "../../support/tiers.ts";
 
 async function decodeInChunks(bytes: Uint8Array, chunkSize: number): Promise<string> {
@@ -75,11 +76,11 @@ test("UTF-8 that is cut inside its last character stays UTF-8", () => {
 });
 
 describe("an error in a file", () => {
-  const errorOf = async (bytes: Uint8Array) => {
+  const errorOf = async (bytes: Uint8Array, ...flags: string[]) => {
     const folder = mkdtempSync(join(tmpdir(), "zk-elect-"));
     onTestFinished(() => rmSync(folder, { recursive: true }));
     writeFileSync(join(folder, "servers.csv"), bytes);
-    return (await runIn(folder, ["simulate", "servers.csv"])).err;
+    return (await runIn(folder, ["simulate", "servers.csv", ...flags])).err;
   };
   const table = "sid,zxid,state\n1,9,up\n2,8,arrêté\n";
 
@@ -89,11 +90,26 @@ describe("an error in a file", () => {
     );
   });
 
+  test("does not blame a guessed encoding for a wrong flag", async () => {
+    const error = await errorOf(Buffer.from("sid,zxid,site\n1,9,Köln\n2,8,Köln\n", "latin1"), "--fail", "7");
+    expect(error).toContain("--fail");
+    expect(error).not.toContain("UTF-8");
+  });
+
   test.each(["utf8", "utf16le"] as const)("does not blame %s with a byte order mark", async (encoding) => {
     const error = await errorOf(Buffer.from(`\ufeff${table}`, encoding));
     expect(error).toContain("arrêté");
     expect(error).not.toContain("UTF-8");
   });
+});
+
+test("the guessed encoding of standard input is remembered for an error", async () => {
+  const io = fakeIo();
+  async function* bytes() {
+    yield Buffer.from("sid,zxid,état\n", "latin1");
+  }
+  await readInputText("-", { ...io, stdin: (onGuess) => decodeStream(bytes(), onGuess) });
+  expect([...io.guessedEncodings]).toEqual([["-", "windows-1252"]]);
 });
 
 describe.each([1 << 16, 7, 3, 2, 1])("text that arrives in chunks of %i bytes", (piece) => {
