@@ -150,6 +150,7 @@ describe("the option tables of docs/commands.md", () => {
     "simulate --zxid": "",
     "simulate --observers": "--servers 5",
     "simulate --leader": "--servers 5",
+    "simulate --start": "--servers 5",
     "simulate --restart": "--servers 5 --fail 3",
     "simulate --wipe": "--servers 5 --fail 3",
     "simulate --resume": "--servers 5 --pause 3",
@@ -225,7 +226,8 @@ test("each flag in the table of steps in docs/scenarios.md does the same as the 
     const steps = earlier ? `${earlier} 3, ${step}` : step;
     const fromFlags = await traceEvents(`zk-elect simulate --servers 5 --leader 5 ${flags}`, "", root);
     const fromFile = await traceEvents("zk-elect simulate -", `{ servers: 5, leader: 5, steps: [${steps}] }`, root);
-    expect(fromFlags, flag).toContainEqual(expect.objectContaining({ action: { [kind]: expect.anything() } }));
+    const action = { [kind === "propose" ? "write" : kind]: expect.anything() };
+    expect(fromFlags, flag).toContainEqual(expect.objectContaining({ action }));
     expect(fromFile, flag).toEqual(fromFlags);
   }
 });
