@@ -128,6 +128,7 @@ test.each([
   ["Five servers. S3 leads. S3 crashes.", "Start the cluster."],
   ["We have 4 nodes. S2 leads.", "It crashes, we kill the new leader."],
   [table, "Start it."],
+  [table, "Start all servers one by one."],
   ["Three servers. S3 leads.", "The network splits S3 from the other two."],
   ["Five servers. S3 leads.", "The network splits into 3 and 2."],
   ["Five servers. S3 leads.", "The network splits into 3 and 2, then it heals."],
@@ -145,11 +146,23 @@ test.each([
   ["Leader crash and restart\nThree servers. S3 is the leader. Who wins?", "--servers 3 --leader 3"],
   ["Leader crash and restart. Three servers. S3 is the leader.", "--servers 3 --leader 3"],
   ["Leader宕机与重启\n三台服务器，3号是leader，3号宕机。", "--servers 3 --leader 3 --fail 3"],
+  ["Leader crash: three servers, S3 is the leader and crashes.", "--servers 3 --leader 3 --fail 3"],
+  ["The leader crashes: three servers, S3 is the leader.", "--servers 3 --leader 3 --fail 3"],
+  ["同时启动：三台服务器，zxid分别是7、8、9", "--servers 3 --zxid 7,8,9"],
   [`# Leader crash and restart\n${table}S1 crashes.`, "--servers 3 --zxid 7,8,9 --leader 3 --fail 1"],
   [`# The leader crashes\n${table}`, "--servers 3 --zxid 7,8,9 --leader 3 --fail 3"],
   [`leader宕机。\n${table}`, "--servers 3 --zxid 7,8,9 --leader 3 --fail 3"],
 ])("a sentence gives its steps, and a title gives none: %j", async (text, flags) => {
   expect(await flagsOf(text)).toBe(flags);
+});
+
+test.each([
+  "Leader crash and restart: three servers, S3 is the leader.",
+  "Leader宕机与重启：三台服务器，3号是leader。",
+])("words that may be a title or a step are refused: %j", async (text) => {
+  const [problem] = await problemsOf(text, "f");
+  expect(problem).toContain(`"${text}" is not understood`);
+  expect(problem).not.toContain("--restart");
 });
 
 test("a note quotes a title only if the text lacks its event", async () => {
