@@ -170,3 +170,8 @@ test("a note quotes a title only if the text lacks its event", async () => {
   expect(await notesOn("S3 leads.")).toContain('no step was added for "Leader crash"');
   expect(await notesOn("S3 leads and crashes.")).not.toContain("no step");
 });
+
+test("a crash is not lost in silence beside a list whose servers are all up", async () => {
+  const { err } = await run(["simulate", "-"], { stdin: "Kill it\nS2 has zxid 7. S3 is the leader." });
+  expect(err).toContain('"Kill it"');
+});
