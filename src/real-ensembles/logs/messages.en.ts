@@ -36,7 +36,6 @@ export const informationalWarningKinds: ReadonlySet<LogWarning["kind"]> = new Se
   "unread-script",
   "patch",
   "partly-searched",
-  "long-loop",
   "many-replicas",
 ]);
 
@@ -50,7 +49,6 @@ const warnings: Record<LogWarning["kind"], (...args: readonly (string | number)[
     `this file is larger than 1 MiB; only its first ${plural(Number(lines), "line")} could be read`,
   "partly-searched": (lines) =>
     `configurations and command output were searched for only in the first ${plural(Number(lines), "line")}; put any later ones in a separate file`,
-  "long-loop": (max) => `only the first ${max} items of this loop were read`,
   "many-replicas": (max) => `a service has more than ${max} replicas; only the first ${max} were read`,
   "not-utf8": (count) => `not valid UTF-8; invalid bytes are shown as question marks${repeatCount(Number(count))}`,
   "clock-backwards": (ms) => `the clock goes back by ${ms} ms here; the lines are still read in file order`,

@@ -15,7 +15,6 @@ const warnings: Record<
   "long-line": (count) => `有一行超过 64 KiB，只读了开头${repeatCount(count)}`,
   "long-file": (lines) => `此文件超过 1 MiB；只读取了前 ${lines} 行`,
   "partly-searched": (lines) => `只在前 ${lines} 行中查找了配置和命令输出；如果后面还有，请另存为单独的文件`,
-  "long-loop": (max) => `只读取了这个循环的前 ${max} 项`,
   "many-replicas": (max) => `有一个服务的副本超过 ${max} 个；只读取了前 ${max} 个`,
   "not-utf8": (count) => `不是有效的 UTF-8，无效的字节显示为问号${repeatCount(count)}`,
   "clock-backwards": (ms) => `时钟在此处倒退了 ${ms} ms；保持原来的行序`,

@@ -201,7 +201,7 @@ export interface LogWarning {
    * The kind of problem found while reading a log. It determines what `args` holds:
    * - `half-line`, `long-line`, `not-utf8`, `unknown-notification`: the number of affected lines (`line` is the first)
    * - `long-file`, `partly-searched`: the number of lines that were read, or searched for input other than log lines
-   * - `long-loop`, `many-replicas`: the number of items of a shell loop, or of replicas, that were read
+   * - `many-replicas`: the number of replicas that were read
    * - `clock-backwards`: the size of the jump in ms
    * - `no-server`: the number of records dropped because their server is unknown
    * - `shared-file`, `overwritten`, `mixed-lines`: the servers whose lines are mixed. The first hides their roles.
@@ -219,7 +219,6 @@ export interface LogWarning {
     | "long-line"
     | "long-file"
     | "partly-searched"
-    | "long-loop"
     | "many-replicas"
     | "not-utf8"
     | "clock-backwards"

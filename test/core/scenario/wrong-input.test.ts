@@ -139,16 +139,18 @@ slowTest("a scenario with more replicas than are read is refused", async () => {
 
 const dockerLoop = (count: number) =>
   `for i in $(seq 1 ${count}); do\n  docker run -d --name zk$i -e ZOO_MY_ID=$i -e ZOO_SERVERS="server.1=zk1:2888:3888;2181" zookeeper:3.8\ndone\n`;
-const statusLoop = (count: number) =>
-  `$ for h in zk{1..${count}}; do echo srvr | nc $h 2181 | grep Mode; done\nMode: leader\nMode: follower\n`;
 
-slowTest.each([
-  ["only the first 100 were read", swarm],
-  ["f.txt:1: note: only the first 100 items of this loop", dockerLoop],
-  ["f.txt:1: note: only the first 100 items of this loop", statusLoop],
-])("diagnose notes a cut: %s", async (note, textOf) => {
-  const notesFor = async (count: number) =>
-    (await run(["diagnose", "f.txt"], { files: { "f.txt": textOf(count) } })).err;
-  expect(await notesFor(101)).toContain(note);
-  expect(await notesFor(100)).not.toContain("only the first");
+const diagnoseText = (text: string) => run(["diagnose", "f.txt"], { files: { "f.txt": text } });
+
+slowTest("diagnose notes that it left out replicas", async () => {
+  expect((await diagnoseText(swarm(101))).err).toContain("only the first 100 were read");
+  expect((await diagnoseText(swarm(100))).err).not.toContain("only the first");
+});
+
+slowTest("diagnose refuses a loop that is too long to follow", async () => {
+  expect(await diagnoseText(dockerLoop(101))).toMatchObject({
+    code: 2,
+    err: expect.stringContaining("docker inspect"),
+  });
+  expect((await diagnoseText(dockerLoop(100))).code).toBe(1);
 });
