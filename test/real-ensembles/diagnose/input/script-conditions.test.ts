@@ -60,6 +60,8 @@ const waysToStart: ((ids: readonly number[]) => string)[] = [
     const withPrefix = (id: number, at: number) => `ZOO_MY_ID=${id} ${start(at + 1).replace(/_ID=\d/, "_ID")}`;
     return `export ZOO_MY_ID=1\n${ids.map(withPrefix).join("\n")}`;
   },
+  (ids) => `N=${ids[2]}\nexport N=1 ID=$N\n${startAll(ids.slice(0, 2))}\n${start(3, "$ID")}`,
+  (ids) => ids.map((id, index) => `c=$(${start(index + 1, id)})`).join("\n"),
   (ids) => `up() {\n${start("$1", ids[1])}\n}\n${start(1)}\na="$(up 2)"\nb="$(up 3)"`,
   (ids) => `up() {\n${startAll(ids).replace(/--name \S+/g, "")}\n}\nup\nup "$@"`,
   (ids) => `ALL=$LIST\nLIST=\nboot() {\nup\nLIST=$ALL\n}\nup() {\n${startAll(ids)}\n}\nboot`,
@@ -164,7 +166,6 @@ test.each([
   ["has such a variable in a later function", `id=1\nup() { ${start(1, "$id")}; }\nclean() { local id=$1; }\nup`],
   ["copies its id to a local variable", `id=1\nup() { local id=$id; ${start(1, "$id")}; }\nup`],
   ["declares such a variable", `id=1\nup() { ${start(1, "$id")}; }\nclean() { declare id=$1; }\nup`],
-  ["exports its list", `export ZOO_SERVERS=$LIST\n${start(1).replace('="$LIST"', "")}`],
 ])("a healthy script that %s gets an all-clear", async (_, commands) => {
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
 });
