@@ -255,8 +255,10 @@ describe("a list that a script writes", () => {
 
 test("an unknown list is not mentioned for a single server that shows no sign of one", async () => {
   const mounted = { image: images.official, volumes: ["./zoo.cfg:/conf/zoo.cfg"] };
-  expect(await diagnose(composeFile({ zk: mounted }))).toMatchObject(healthy);
-  expect(await diagnose(composeFile({ zk: { ...mounted, environment: { ZOO_MY_ID: 2 } } }))).toMatchObject(unknown);
+  const withFile = { image: images.official, env_file: "missing.env" };
+  expect(await diagnose(composeFile({ zk: withFile }))).toMatchObject(healthy);
+  expect(await diagnose(composeFile({ zk: { ...withFile, environment: { ZOO_MY_ID: 2 } } }))).toMatchObject(unknown);
+  expect(await diagnose(composeFile({ zk: mounted }))).toMatchObject(unknown);
   expect(await diagnose(composeFile(services(() => mounted)))).toMatchObject(unknown);
   expect(await diagnose({ "a.yaml": toYaml([service, statefulSet(1)]) })).toMatchObject(healthy);
   expect(await diagnose({ "a.yaml": toYaml([service, statefulSet(3)]) })).toMatchObject(unknown);

@@ -70,11 +70,12 @@ test.each([
 
 test.each([
   [[1, 2, 3], [0]],
+  [[1], [4]],
   [
     [1, 2, 2],
     [1, "duplicate-sid"],
   ],
-])("the mounted myid files %j decide once they are in the input", async (ids, expected) => {
+])("the mounted myid files %j decide once all are in the input", async (ids, expected) => {
   const service = `  zk#: { image: zookeeper:3.9, environment: { ZOO_SERVERS: "${serverLines()}" }, configs: [{ source: id#, target: /data/myid }] }`;
   const myids = Object.fromEntries(ids.map((id, at) => [`app/zk${at + 1}/myid`, `${id}\n`]));
   expect(await summarize({ "app/compose.yaml": `services:\n${forEach(service)}`, ...myids })).toEqual(expected);
