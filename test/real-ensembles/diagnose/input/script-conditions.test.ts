@@ -141,6 +141,8 @@ test.each([
   ["its function is called again", `up() {\n${start("$1", 1)}\n}\nup a\nup b`, 3],
   ["its loop has unknown turns", `for host in $HOSTS; do\n${start("$host", 1)}\ndone`, 3],
   ["its container is replaced", `${start(1, 7)}\ndocker rm -f zk1\n${start(1)}`, 2],
+  ["the machine changes", `for id in 1 2 3; do\ndocker context use m$id\n${start("$id")}\ndone`, 4],
+  ["DOCKER_HOST changes", `${start(1)}\nexport DOCKER_HOST=ssh://b\n${start(2)}`, 2],
   ["ssh runs it", `ssh a ${start(1, 7)}`, 2],
   ["a sourced file may change its id", `ID=7\nsource common.sh\n${start(1, "$ID")}`, 4],
 ])("a script is refused, with the line of its command and docker inspect, if %s", async (_, commands, line) => {
