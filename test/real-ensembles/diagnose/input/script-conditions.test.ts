@@ -128,6 +128,7 @@ test.each([
 test.each([
   ["a condition may skip it", `${start(1)}\n[ -n "$BIG" ] && ${start(4)}`, 3],
   ["its id is a placeholder", `ID=0\nwhile getopts i: o; do ID=$OPTARG; done\n${start(2, "$ID")}\n${start(1)}`, 4],
+  ["the script may end before it", `${start(1)}\n[ -z "$BIG" ] && exit 0\n${start(4)}`, 4],
   ["its list is in an env file", "docker run -e ZOO_MY_ID=1 --env-file zk.env zookeeper:3.9", 2],
 ])("the report is inconclusive, and names the line of a command, if %s", async (_, commands, line) => {
   const { code, out } = await diagnose(`${list}\n${commands}`, "--json");
