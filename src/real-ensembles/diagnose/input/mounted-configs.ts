@@ -20,17 +20,27 @@ interface Origin {
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
   const containers = files.flatMap((file) => listContainers(file, configs));
-  const mayUseAny = containers.filter((container) => container.mayUseAny).length > 1;
+  const undecided = containers.filter((container) => container.mayUseAny);
+  const mayUseAny = undecided.length > 1;
   // A single container may only try out the file of a server that runs on the host.
   if (!mayUseAny && new Set(containers.flatMap((container) => container.configs)).size < 2) return files;
   return files.map((one) => {
-    const mountedBy = containers.filter((container) => container.configs.includes(one));
-    if (mountedBy.length === 0 && !(mayUseAny && configs.includes(one))) return one;
+    const users = containers.filter((container) => container.configs.includes(one));
+    if (users.length === 0 && !(mayUseAny && configs.includes(one))) return one;
+    const mountedBy = users.length > 0 ? users : [withCommonMounts(undecided)];
     return {
       ...one,
       inputs: one.inputs.map((input): Input => (input.kind === "config" ? { ...input, mountedBy } : input)),
     };
   });
+}
+
+/** Stands for whichever of the containers uses a file. Only a source that they all mount is certain. */
+function withCommonMounts(containers: readonly MountingContainer[]): MountingContainer {
+  const isCommon = ({ source, target }: Mount) =>
+    containers.every(({ mounts }) => mounts.some((other) => other.source === source && other.target === target));
+  const all = containers.flatMap(({ mounts }) => mounts);
+  return { mounts: all.map((mount) => (isCommon(mount) ? mount : { ...mount, source: "" })) };
 }
 
 function listContainers({ file, inputs }: InputFile, all: readonly InputFile[]): ConfiguredContainer[] {

@@ -38,6 +38,8 @@ test.each([
     [0],
   ],
   ["images with their own zoo.cfg", "build: ./zk#", "", [0]],
+  ["such images and one volume", "build: ./zk#, volumes: [d:/data]", "", shared],
+  ["such images and three volumes", "build: ./zk#, volumes: [d#:/data]", "", [0]],
 ])("a Compose file with %s has a shared folder only if it proves one", async (_, field, rest, expected) => {
   const service = `  zk#: { image: zookeeper:3.9, network_mode: host, environment: { ZOO_MY_ID: # }, ${field} }`;
   expect(await summarize({ ...configs, "app/compose.yaml": `services:\n${forEach(service)}${rest}` })).toEqual(
