@@ -74,9 +74,9 @@ test("an unknown zxid is assumed to be the highest, with a note", async () => {
   expect(err).toBe(
     "zk-elect: note: the last write (zxid) of S3 is not given; assuming 999, the highest zxid among the other servers\n",
   );
-  const files = { "c.yaml": 'servers: [{ sid: 1, zxid: "-" }, { sid: 2, zxid: 7 }, { sid: 3, zxid: "-" }]' };
+  const files = { "c.yaml": 'servers: [{ sid: 1, zxid: "-" }, { sid: 2, zxid: "-" }, { sid: 3, zxid: 7 }]' };
   const said = await run(["explain", "c.yaml", "--lang", "zh"], { files });
-  expect(said.err).toBe("zk-elect: 注意：没有给出 S1、S3 最后的 zxid；按其他服务器中最大的 7 处理\n");
+  expect(said.err).toBe("zk-elect: 注意：没有给出 S1、S2 最后的 zxid；按其他服务器中最大的 7 处理\n");
 });
 
 test("zxids written as sid:zxid are read as epoch:counter, and a note shows the right syntax", async () => {
@@ -125,7 +125,11 @@ test.each([
     [...fiveServerFlags, "--fail", "3", "--fail", "5"],
     "zk-elect explain --servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3 --fail 5 --what-if",
   ],
-  ["a scenario that flags cannot express", ["deposed-leader", "--latency", "2"], `printf %s '{"servers":[`],
+  [
+    "a scenario that flags cannot express",
+    ["{ servers: 5, leader: 3, steps: [wait: 100, fail: [3]] }"],
+    `printf %s '{"servers":[`,
+  ],
 ])("the suggested command for a piped trace works when it is copied: %s", async (_, argv, command) => {
   const { out: stdin } = await run(["simulate", ...argv, "--json"]);
   const { out } = await run(["explain", "--why-not", "4"], { stdin });
