@@ -144,7 +144,6 @@ test.each([
   ["Five servers. The start order is 3, 1, 2.", "--servers 5 --start 3,1,2"],
   ["Five servers start together. S3 is the leader. S3 crashes.", "--servers 5 --leader 3 --fail 3"],
   ["Leader crash and restart\nThree servers. S3 is the leader. Who wins?", "--servers 3 --leader 3"],
-  ["Leader crash and restart\nThree servers. S3 is the leader.", "--servers 3 --leader 3"],
   ["Leader宕机与重启\n三台服务器，3号是leader，3号宕机。", "--servers 3 --leader 3 --fail 3"],
   ["Leader crash: three servers, S3 is the leader and crashes.", "--servers 3 --leader 3 --fail 3"],
   ["The leader crashes: three servers, S3 is the leader.", "--servers 3 --leader 3 --fail 3"],
@@ -170,7 +169,7 @@ test.each(["Leader crashes.", "Kill leader.", "Leader宕机。"])("%s is a sente
 });
 
 test("a title with a full stop is refused, because it may tell the first steps", async () => {
-  const [problem] = await problemsOf("Leader crash and restart\nThree servers. S3 is the leader.", "f");
+  const [problem] = await problemsOf("Leader crash and restart. Three servers. S3 is the leader.", "f");
   expect(problem).toContain('"Leader crash and restart." is not understood');
 });
 
