@@ -9,7 +9,7 @@ import { ZxidSet } from "../src/core/writes/zxid-set.ts";
 import { logAfter, logUpTo, subtractLog, type TransactionLog } from "../src/core/zab/transaction-log.ts";
 import { emptyStatusDetails, selectLatestResponses } from "../src/real-ensembles/diagnose/evidence/status-responses.ts";
 import { fakeIo, run } from "./cli/fake-io.ts";
-import { slowTest } from "./support/tiers.ts";
+import { sampleEach, slowTest } from "./support/tiers.ts";
 
 afterEach(() => vi.restoreAllMocks());
 
@@ -73,13 +73,12 @@ async function countLookups(command: string, failovers: number): Promise<number>
   return has.mock.calls.length;
 }
 
-test.each([
-  "simulate",
-  "explain",
-  "explain --json",
-])("%s looks up three times as many writes for three times as many failovers", async (command) => {
-  expect((await countLookups(command, 30)) / (await countLookups(command, 10))).toBeLessThan(3.5);
-});
+sampleEach(["simulate", "explain", "explain --json"])(
+  "%s looks up three times as many writes for three times as many failovers",
+  async (command) => {
+    expect((await countLookups(command, 30)) / (await countLookups(command, 10))).toBeLessThan(3.5);
+  },
+);
 
 // The page shows up to seven writes, so the first failovers are cheaper, and the runs must be longer.
 slowTest("the page looks up three times as many writes for three times as many failovers", async () => {
@@ -87,16 +86,19 @@ slowTest("the page looks up three times as many writes for three times as many f
   expect((await countLookups(command, 75)) / (await countLookups(command, 25))).toBeLessThan(3.5);
 });
 
-test("the page follows a write once for its notes and once for its strips, not again in each language", async () => {
-  const add = vi.spyOn(WriteLedger.prototype, "add");
-  // The restart is a detour, so the page is drawn from a copy of the trace.
-  const steps = [{ write: 1 }, { fail: [5] }, { restart: [5] }, { fail: [4] }, { restart: [4] }];
-  const { code } = await run(["simulate", "-f", "html", "-"], {
-    stdin: JSON.stringify({ servers: 5, leader: 5, steps }),
-  });
-  expect(code).toBe(0);
-  expect(add.mock.calls.filter(([event]) => event.type === "propose")).toHaveLength(2);
-});
+slowTest(
+  "the page follows a write once for its notes and once for its strips, not again in each language",
+  async () => {
+    const add = vi.spyOn(WriteLedger.prototype, "add");
+    // The restart is a detour, so the page is drawn from a copy of the trace.
+    const steps = [{ write: 1 }, { fail: [5] }, { restart: [5] }, { fail: [4] }, { restart: [4] }];
+    const { code } = await run(["simulate", "-f", "html", "-"], {
+      stdin: JSON.stringify({ servers: 5, leader: 5, steps }),
+    });
+    expect(code).toBe(0);
+    expect(add.mock.calls.filter(([event]) => event.type === "propose")).toHaveLength(2);
+  },
+);
 
 slowTest("the search of --why-not and quiz gives up early on a variant that never settles", async () => {
   // The search starts more voters to make S110 win. The observer then cannot reach its leader, and keeps voting.
@@ -127,7 +129,7 @@ slowTest("the search of --why-not and quiz gives up early on a variant that neve
   expect(JSON.parse(out)).not.toHaveProperty("open");
 });
 
-test.each(["simulate", "explain", "compare"])("%s prepares the heap for the size of the ensemble", async (command) => {
+sampleEach(["simulate", "explain", "compare"])("%s prepares the heap for the size of the ensemble", async (command) => {
   const prepareHeapFor = vi.fn();
   expect(await main([command, "--servers", "7"], { ...fakeIo(), prepareHeapFor })).toBe(0);
   expect(prepareHeapFor.mock.calls).toEqual([[7]]);

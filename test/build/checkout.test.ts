@@ -5,6 +5,7 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { beginBuild, buildIfChanged, installIfMissing } from "../../src/build/checkout.mjs";
 import { programName } from "../../src/cli/node/platform.ts";
+import { sampleEach, slowTest } from "../support/tiers.ts";
 
 describe("setting up a checkout", () => {
   let root = "";
@@ -97,7 +98,7 @@ describe("npm start", () => {
       encoding: "utf8",
     });
 
-  test("prints the default election if there are no arguments", () => {
+  slowTest("prints the default election if there are no arguments", () => {
     expect(start(root)).toBe(golden("five-server-restart"));
   });
 
@@ -105,7 +106,7 @@ describe("npm start", () => {
     expect(programName("/clone/src/build/npm-start.cjs")).toBe('npm start -s "--"');
   });
 
-  test("passes arguments on, with file names relative to where it was typed", () => {
+  slowTest("passes arguments on, with file names relative to where it was typed", () => {
     expect(start(join(root, "fixtures/scenarios"), "simulate", "no-quorum.yaml")).toBe(golden("no-quorum"));
   });
 });
@@ -119,7 +120,7 @@ describe("the version of Node.js", () => {
     return { status, stderr };
   }
 
-  test.each([
+  sampleEach([
     ["18.20.5", "bin/zk-elect.cjs", "20"],
     ["18.20.5", "src/build/check-node.cjs", "20.1"],
     ["20.0.0", "src/build/check-node.cjs", "20.1"],
@@ -130,7 +131,7 @@ describe("the version of Node.js", () => {
     });
   });
 
-  test.each(["20.1.0", "22.0.0"])("%s is accepted", (version) => {
+  sampleEach(["20.1.0", "22.0.0"])("%s is accepted", (version) => {
     expect(runAs(version, "src/build/check-node.cjs")).toEqual({ status: 0, stderr: "" });
   });
 

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { property } from "../support/property-runs.ts";
-import { sampleEach, sampleRuns } from "../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../support/tiers.ts";
 import { argumentsOf, run, runIn } from "./fake-io.ts";
 import { typeLines } from "./terminal/screens.ts";
 
@@ -39,7 +39,7 @@ const stories = fc
     return { servers, leader: (leader % servers) + 1, steps };
   });
 
-test("a story runs as told, in flags, in a file, after --then and at the prompt", property, async () => {
+slowTest("a story runs as told, in flags, in a file, after --then and at the prompt", property, async () => {
   const law = fc.asyncProperty(stories, async ({ servers, leader, steps }) => {
     const cluster = `--servers ${servers} --leader ${leader}`;
     const [first, ...others] = steps.map(([word, sid]) => `--${word} ${sid}`);

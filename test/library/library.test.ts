@@ -5,7 +5,7 @@ import { InputError } from "../../src/core/errors/input-error.ts";
 import * as zk from "../../src/index.ts";
 import { run as command, runIn } from "../cli/fake-io.ts";
 import { oneListScenarios } from "../core/scenario/zookeeper-scenarios.ts";
-import { sample } from "../support/tiers.ts";
+import { sample, slowTest } from "../support/tiers.ts";
 
 const scenarios = oneListScenarios.map(({ name }) => name);
 
@@ -19,7 +19,7 @@ describe("the library matches the commands' output", () => {
     );
   });
 
-  test("for a comparison, in every format", async () => {
+  slowTest("for a comparison, in every format", async () => {
     for (const format of ["text", "markdown", "csv", "json"] as const) {
       const typed = format === "text" ? [] : ["-f", format];
       expect(await zk.compare("five-server-restart", { format })).toBe(
@@ -28,7 +28,7 @@ describe("the library matches the commands' output", () => {
     }
   });
 
-  test("for logs", async () => {
+  slowTest("for logs", async () => {
     const folder = join(import.meta.dirname, "../../fixtures/logs/leader-crash");
     const names = readdirSync(folder).filter((name) => name.endsWith(".log"));
     const files = Object.fromEntries(names.map((name) => [name, readFileSync(join(folder, name))]));

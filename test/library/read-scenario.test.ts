@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { compare, readScenario, run, simulateProtocol } from "../../src/index.ts";
+import { sampleEach } from "../support/tiers.ts";
 
 const plain = { servers: 5, steps: [{ start: [1, 2, 3, 4, 5] }, { fail: "leader" }] };
 const underZooKeeper = [{ start: [1, 2, 3, 4, 5] }, { fail: [5] }];
 const read = () => readScenario(JSON.stringify(plain), "plain.json");
 
-test.each(["raft", "kafka-controller", "curator"])("a role means the leader under %s", async (protocol) => {
+sampleEach(["raft", "kafka-controller", "curator"])("a role means the leader under %s", async (protocol) => {
   const cluster = await read();
   const expected = await run(plain, { protocol });
   expect(expected.header.cluster.steps).not.toEqual(underZooKeeper);

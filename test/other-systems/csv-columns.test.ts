@@ -1,9 +1,9 @@
 /** Tests that a protocol's CSV columns are the same for every run, because scripts rely on their positions. */
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { builtinScenarios } from "../../src/core/importers/builtin-scenarios.ts";
 import { protocols } from "../../src/wiring/protocols/registry.ts";
 import { run } from "../cli/fake-io.ts";
-import { sample, slowTest } from "../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../support/tiers.ts";
 
 async function headerOf(argv: readonly string[], files: Record<string, string> = {}): Promise<string[]> {
   const { code, out, err } = await run(["simulate", ...argv, "--format", "csv"], { files });
@@ -44,7 +44,7 @@ describe.each(Object.entries(protocols))("%s", (name, { load }) => {
     expect(header.slice(columns.length).filter((column) => !column.startsWith("action.command.reassign."))).toEqual([]);
   });
 
-  test.each([1, 5])("the CSV columns cover every event field for any step while %s leads", async (leader) => {
+  sampleEach([1, 5])("the CSV columns cover every event field for any step while %s leads", async (leader) => {
     const files = { "c.json": JSON.stringify({ servers: 5, leader, steps }) };
     expect(await headerOf(["c.json", "--protocol", name], files)).toEqual((await load()).presenter.columns);
   });

@@ -16,7 +16,7 @@ const print = async (command: string) => inOneLine((await run(command.split(" ")
 
 const wipedMajority = "--servers 3 --leader 3 --write 3 --fail 1,2,3 --wipe 1,2 --restart 1,2";
 
-test("every protocol with data loses the committed writes if a majority is wiped", async () => {
+slowTest("every protocol with data loses the committed writes if a majority is wiped", async () => {
   const protocols = ["zookeeper", "raft", "etcd", "kafka-controller"];
   const compare = `compare ${wipedMajority} --protocols ${protocols}`;
   const { rows } = JSON.parse(await print(`${compare} --json`));

@@ -6,7 +6,7 @@ import { comparableProtocolNames } from "../../src/wiring/protocols/registry.ts"
 import { run } from "../cli/fake-io.ts";
 import { type Condition, possibleSteps } from "../core/scenario/arbitrary.ts";
 import { property } from "../support/property-runs.ts";
-import { sample, sampleEach, sampleRuns } from "../support/tiers.ts";
+import { sample, sampleEach, sampleRuns, slowTest } from "../support/tiers.ts";
 
 const commands = [
   ["simulate"],
@@ -81,7 +81,7 @@ for (const protocol of comparableProtocolNames) {
     { name: "101 to 301", scenario: large, choices: summaries, count: 1 },
   ];
   for (const { name, scenario, choices, count } of sample(sizes, 1)) {
-    test(`${protocol} simulates and explains scenarios of ${name} servers`, property, async () => {
+    slowTest(`${protocol} simulates and explains scenarios of ${name} servers`, property, async () => {
       const holds = fc.asyncProperty(scenario, fc.constantFrom(...choices), terminals, (text, command, terminal) =>
         expectOutput([...command, "--protocol", protocol], text, terminal),
       );

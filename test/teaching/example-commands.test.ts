@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../cli/fake-io.ts";
+import { sampleEach } from "../support/tiers.ts";
 
 async function expectElectionNumbers(json: string): Promise<void> {
   const examples = new Set(json.match(/simulate higher-clock-loses[^"]*/g));
@@ -7,14 +8,13 @@ async function expectElectionNumbers(json: string): Promise<void> {
   for (const example of examples) expect((await run(example.split(" "))).out, example).toMatch(/election (epoch )?5/);
 }
 
-test.each([
-  "clock",
-  "newer-election",
-  "older-election",
-])("the examples for %s show an election number", async (term) => {
-  const { terms } = JSON.parse((await run(["rules", term, "--json"])).out);
-  await expectElectionNumbers(JSON.stringify(terms));
-});
+sampleEach(["clock", "newer-election", "older-election"])(
+  "the examples for %s show an election number",
+  async (term) => {
+    const { terms } = JSON.parse((await run(["rules", term, "--json"])).out);
+    await expectElectionNumbers(JSON.stringify(terms));
+  },
+);
 
 test("the example for a mistake about election numbers shows one", async () => {
   const { questions } = JSON.parse((await run(["quiz", "higher-clock-loses", "--json"])).out);

@@ -2,6 +2,7 @@ import { expect, test } from "vitest";
 import { validateCheckSettings } from "../../src/wiring/check.ts";
 import { run } from "../cli/fake-io.ts";
 import { refusalOf } from "../support/machine.ts";
+import { slowTest } from "../support/tiers.ts";
 
 test.each([
   {},
@@ -32,13 +33,13 @@ test.each([
 
 const check = async (...flags: string[]) => (await run(["check", "--servers", "2", ...flags])).out;
 
-test("NDJSON is the JSON document on one line", async () => {
+slowTest("NDJSON is the JSON document on one line", async () => {
   const [json, ndjson] = [await check("-f", "json"), await check("-f", "ndjson")];
   expect(json).toMatch(/^\{\n/);
   expect(ndjson).toBe(`${JSON.stringify(JSON.parse(json))}\n`);
 });
 
-test("the report names the step only if there are several", async () => {
+slowTest("the report names the step only if there are several", async () => {
   expect(await check("--start", "1,2")).toMatch(/^Election.*step 2/);
   expect(await check()).toMatch(/^Election(?!.*step)/);
 });

@@ -15,6 +15,7 @@ import {
   zooCfg,
 } from "../real-ensembles/inputs.ts";
 import { createContext, type Files, refusalOf, type Setup } from "../support/machine.ts";
+import { sampleEach, slowTest } from "../support/tiers.ts";
 
 const twoDisks = { ...dataDir(1, dataUpTo(3)), ...dataDir(2) };
 const splitDisk = {
@@ -28,7 +29,7 @@ async function open(names: string, files: Files, { flags = {}, ...setup }: Setup
   return { ...opened, ...opened.disks };
 }
 
-test.each<[string, Files, Setup]>([
+sampleEach<[string, Files, Setup]>([
   ["zk2/ zk1", { ...twoDisks, "zk1/pid": "7", "zk1/version-2/log.100000009/": "" }, {}],
   ["zk1/version-2 zk2/version-2", twoDisks, {}],
   ["zk1 zk2", { ...twoDisks, myid: "7" }, {}],
@@ -67,7 +68,7 @@ test.each(["zk2/txn", "zk2/txn/version-2"])("%s counts as a dataLogDir although 
   ]);
 });
 
-test.each<[string, RegExp, Files, string[]]>([
+sampleEach<[string, RegExp, Files, string[]]>([
   ["zk1 zk9", /^zk9: no such file.*$/, {}, []],
   ["zk1 notes1", /^notes1: this path has no ZooKeeper data/, { "notes1/a.md": "" }, []],
   ["zk1 *.log", /^\*.log: this path has no ZooKeeper data/, {}, []],
@@ -87,7 +88,7 @@ test.each<[string, RegExp, Files, string[]]>([
 describe("the members", () => {
   const differing = { "zk1/zoo.cfg": zooCfg, "zk2/zoo.cfg": zooCfg, "zk3/zoo.cfg": cfg([1, 2, 3, 4]) };
 
-  test.each<[string, Files, ScenarioFlags, number, unknown]>([
+  sampleEach<[string, Files, ScenarioFlags, number, unknown]>([
     ["the directories", { "zoo_sample.cfg": zooCfg }, {}, 2, "assumed"],
     ["equal configurations", { "zk1/zoo.cfg": zooCfg, "zk2/zoo.cfg": zooCfg }, {}, 3, { file: "./zk1/zoo.cfg" }],
     [
@@ -130,7 +131,7 @@ test.each<[string, Files, boolean, boolean]>([
   expect([meansDisks(inputs, {}), meansDisks(inputs, { down: "1" })]).toEqual([isDisks, isDisksWithFlag]);
 });
 
-test("a command for the disks names each server's folders, and needs data that can be read again", async () => {
+slowTest("a command for the disks names each server's folders, and needs data that can be read again", async () => {
   const files = { ...splitDisk, "zk1/zk.log": "", "zk2/myid": "2", "zk2/zoo.cfg": zooCfg };
   const stdin = tarOf(dataDir(3));
   const suggest = async (...names: string[]) =>
@@ -152,7 +153,7 @@ describe("the start of S1", () => {
   const votes = { kind: "votes", remarks: [] };
   const mayLackLogs = { kind: "votes", remarks: [{ kind: "no-logs" }] };
 
-  test.each<[string, Files, object]>([
+  sampleEach<[string, Files, object]>([
     ["fails without a snapshot", { ...onlyLog, ...own("snapshot.trust.empty=false") }, { reason: "no-snapshot" }],
     [
       "needs no snapshot with snapshot.trust.empty",

@@ -10,6 +10,7 @@ import {
   status,
   stopped,
 } from "../real-ensembles/status/recorded-servers.ts";
+import { sampleEach } from "../support/tiers.ts";
 
 test.each([
   ["zk1", ["zk1:2181"]],
@@ -55,7 +56,7 @@ test.each([
   expect(await runAndGetErrors(["status", "zk1", ...args], world)).toEqual([expect.stringContaining(message)]);
 });
 
-test.each([
+sampleEach([
   "http://ann:hunter2@zk3:8080",
   "http://ann:hunter2,hunter2@zk3:8080/commands?token=hunter2",
   "http://hunter2@zk3:8080",

@@ -5,6 +5,7 @@ import { planScenario } from "../../src/wiring/protocols/plan-scenario.ts";
 import { createWhatIfQuestion, loadQuizTrace, tryChange } from "../../src/wiring/teaching.ts";
 import { run } from "../cli/fake-io.ts";
 import { refusalOf } from "../support/machine.ts";
+import { sampleEach } from "../support/tiers.ts";
 
 const style = plainStyle();
 
@@ -13,7 +14,7 @@ async function load(scenario: object) {
   return { description, cluster: normalize(await planScenario(description)) };
 }
 
-test.each([
+sampleEach([
   ["the highest sid that lost", { servers: 3 }, 3, { sid: 2, exampleSid: 1, smallestChange: "2.zxid=1" }],
   [
     "no observer",

@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
-test("the score counts neither a wrong answer nor a skipped question", async () => {
+slowTest("the score counts neither a wrong answer nor a skipped question", async () => {
   const quiz = ["quiz", "five-server-restart", "--questions", "4"];
   const [first, second] = JSON.parse((await run([...quiz, "--json"])).out).questions;
   const wrong = second.answer === "a" ? "b" : "a";

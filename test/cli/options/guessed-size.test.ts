@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 async function simulate(flags: string) {
@@ -6,7 +7,7 @@ async function simulate(flags: string) {
   return { count: JSON.parse(out.split("\n")[0] ?? "").cluster.servers.length, err };
 }
 
-test.each([
+sampleEach([
   ["--partition 1,2", 2],
   ["--fail 1,2 --start 1,2", 2],
   ["--start 1,2", 2],
@@ -30,7 +31,7 @@ test.each([
   expect(await simulate(flags)).toEqual({ count, err: expect.not.stringContaining("your steps name") });
 });
 
-test("steps that name more servers than their partition act on the example", async () => {
+slowTest("steps that name more servers than their partition act on the example", async () => {
   const flags = ["--fail", "3", "--partition", "1,2"];
   expect((await run(["simulate", ...flags])).out).toBe((await run(["simulate", "five-server-restart", ...flags])).out);
   expect((await simulate(flags.join(" "))).count).toBe(5);

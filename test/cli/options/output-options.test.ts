@@ -1,6 +1,6 @@
 import { stripVTControlCharacters } from "node:util";
 import { describe, expect, test } from "vitest";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 
 const escapeSequence = "\u001b[";
@@ -23,7 +23,7 @@ describe("colour", () => {
     expect(stripVTControlCharacters(out)).toBe((await run(restart)).out);
   });
 
-  test.each<[Record<string, string>, boolean]>([
+  sampleEach<[Record<string, string>, boolean]>([
     [{ NO_COLOR: "1" }, false],
     [{ NO_COLOR: "" }, true],
     [{ TERM: "dumb" }, false],
@@ -57,7 +57,7 @@ describe("the output width", () => {
   };
   const groups = ["simulate", "hierarchical-groups"];
 
-  test("follows the terminal, and is 80 in a pipe", async () => {
+  slowTest("follows the terminal, and is 80 in a pipe", async () => {
     expect(widest((await run(groups, { columns: 80 })).out)).toBeLessThanOrEqual(80);
     expect(widest((await run(groups)).out)).toBeLessThanOrEqual(80);
     const wide = widest((await run(groups, { columns: 140 })).out);
@@ -79,7 +79,7 @@ describe("output characters", () => {
     expect((await run([...restart, "--ascii"])).out).toMatch(ascii);
   });
 
-  test("are ASCII on a terminal without Unicode", async () => {
+  slowTest("are ASCII on a terminal without Unicode", async () => {
     expect((await run(restart, { columns: 80, env: { LANG: "C" } })).out).toMatch(ascii);
     expect((await run(restart, { columns: 80, env: { ...utf8, LC_ALL: "POSIX" } })).out).toMatch(ascii);
     expect((await run(restart, { columns: 80, env: utf8 })).out).not.toMatch(ascii);
@@ -116,7 +116,7 @@ test("the environment sets the language, --lang overrides it, and data is not tr
 });
 
 describe("formats", () => {
-  test.each([
+  sampleEach([
     [["-f", "csv", "--json"], "ndjson"],
     [["--json", "-f", "csv"], "csv"],
     [["-f", "json", "-f", "markdown"], "markdown"],

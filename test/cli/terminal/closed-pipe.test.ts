@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { ClosedPipeError } from "../../../src/wiring/io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 const failing = "servers: 20\nexpect: { leader: 1 }\n";
@@ -13,7 +14,7 @@ const files = {
 };
 const stdoutError = new ClosedPipeError();
 
-test.each([
+sampleEach([
   ["simulate failing.yaml", 1],
   ["simulate failing.yaml --json", 1],
   ["simulate failing.yaml --messages", 1],

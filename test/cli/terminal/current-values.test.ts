@@ -1,6 +1,6 @@
 /** In `simulate --play`, the screen is enough to predict the next leader. */
 import { expect, test } from "vitest";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
@@ -139,27 +139,33 @@ test.each(sample(lessons.slice(0, 24)))("no step changes an earlier row after $s
 
 const afterRestart = ["9", "fail 1", "start 1", ""];
 
-test("a zxid such as 1:0 is explained when it appears, and stays in view during the election that it decides", async () => {
-  const screens = await typeLines("simulate --start 1+2+3 --play", [...afterRestart, "fail leader", "", "99"]);
-  const [plain, , back, joined, , round, elected] = screens.slice(1);
-  expect(plain).toMatch(/LEADING\n +zxid now +0 +0 +0\n\nRow 4/);
-  expect(back).not.toContain("zxid now");
-  expect(joined).toMatch(/zxid now +1:0 +0 +0\n\nS1 joined S3 late and got a copy .* with zxid 1:0, [^.]*\.\n\nRow /);
-  expect(round).toMatch(/S1 joins S3 .*\n +zxid +1:0 +0 +0\n 4\. S3 fails/);
-  expect(elected).toMatch(/epoch now +2 +2 +1\n.*\n\nAs the new leader, S1 begins epoch 2\.\n\nRow /);
-});
+slowTest(
+  "a zxid such as 1:0 is explained when it appears, and stays in view during the election that it decides",
+  async () => {
+    const screens = await typeLines("simulate --start 1+2+3 --play", [...afterRestart, "fail leader", "", "99"]);
+    const [plain, , back, joined, , round, elected] = screens.slice(1);
+    expect(plain).toMatch(/LEADING\n +zxid now +0 +0 +0\n\nRow 4/);
+    expect(back).not.toContain("zxid now");
+    expect(joined).toMatch(/zxid now +1:0 +0 +0\n\nS1 joined S3 late and got a copy .* with zxid 1:0, [^.]*\.\n\nRow /);
+    expect(round).toMatch(/S1 joins S3 .*\n +zxid +1:0 +0 +0\n 4\. S3 fails/);
+    expect(elected).toMatch(/epoch now +2 +2 +1\n.*\n\nAs the new leader, S1 begins epoch 2\.\n\nRow /);
+  },
+);
 
-test("a follower that is ahead of its leader is explained in that step, also at its result, and in no later one", async () => {
-  const steps = ["fail leader", "start 3", "fail 1", "start 1", "fail leader", "start leader"];
-  const lines = steps.flatMap((step) => [step, "99", ""]);
-  const [, ...screens] = await typeLines("simulate --servers 3 --leader 3 --play", lines);
-  const explaining = screens.flatMap((screen, index) => (/late and got a copy/.test(screen) ? [index] : []));
-  expect(explaining).toEqual([4, 5]);
-  expect(screens[5]).toMatch(/zxid now +0 +0 +1:0\n.*not a write.*> $/s);
-  expect(screens[17]).toMatch(/zxid now .* 2:0/);
-});
+slowTest(
+  "a follower that is ahead of its leader is explained in that step, also at its result, and in no later one",
+  async () => {
+    const steps = ["fail leader", "start 3", "fail 1", "start 1", "fail leader", "start leader"];
+    const lines = steps.flatMap((step) => [step, "99", ""]);
+    const [, ...screens] = await typeLines("simulate --servers 3 --leader 3 --play", lines);
+    const explaining = screens.flatMap((screen, index) => (/late and got a copy/.test(screen) ? [index] : []));
+    expect(explaining).toEqual([4, 5]);
+    expect(screens[5]).toMatch(/zxid now +0 +0 +1:0\n.*not a write.*> $/s);
+    expect(screens[17]).toMatch(/zxid now .* 2:0/);
+  },
+);
 
-test.each([
+sampleEach([
   ["--servers 4 --leader 2", "2/1,3,4", "S2 | S1 S3 S4"],
   ["--servers 5 --start 1,2,3,4,5 --lang zh-CN", "2,3/1,4,5", "S2 S3 | S1 S4 S5"],
   ["--servers 5 --leader 2 --protocol raft", "2,3/1,4,5", "S2 S3 | S1 S4 S5"],
@@ -183,7 +189,7 @@ test("in a low window, a screen with only notes has the sides too", async () => 
   for (const screen of withoutTable) expect(screen).toContain("The network is split: S2 | S1 S3 S4 S5");
 });
 
-test("a jump does not skip the explanation of a zxid that is still on the screen", async () => {
+slowTest("a jump does not skip the explanation of a zxid that is still on the screen", async () => {
   const [, jumped, , , stepped] = await typeLines("simulate five-server-cold-start --play", ["99", "11", "", ""]);
   expect(jumped).toContain("Step 4: S4 joined S3 late");
   expect(stepped).toMatch(/1:0 +1:0\n\nRow 13/);
@@ -191,7 +197,7 @@ test("a jump does not skip the explanation of a zxid that is still on the screen
   expect(overwritten).toMatch(/1 write .*\n +zxid now( +1:1){5}\n\nRow /);
 });
 
-test("the epochs that decide an election stay above it", async () => {
+slowTest("the epochs that decide an election stay above it", async () => {
   const steps = ["fail 3", "fail 2", "start 3"].flatMap((step) => [step, "99"]);
   const screens = await typeLines("simulate --servers 3 --leader 3 --zxid 1:8 --play", ["", ...steps]);
   expect(screens.at(-2)).toMatch(/no leader.*\n +epoch +2 +2 +1\n 3\. S3 is back/);
@@ -216,7 +222,7 @@ test("a narrow window keeps the zxids that its short votes need", async () => {
   for (const screen of [elected, failed]) expect(screen).toMatch(/ zxid +1:107 +1:108 +2:109 /);
 });
 
-test.each(["3", "30"])("a long run of Raft with %s servers advises no flag", async (servers) => {
+sampleEach(["3", "30"])("a long run of Raft with %s servers advises no flag", async (servers) => {
   const steps = "--fail 1 --restart 1 --fail 2 --restart 2 ".repeat(8);
   const command = `simulate --protocol raft --servers ${servers} --leader 1 ${steps}`;
   expect((await run(command.trim().split(" "))).out).toContain("use --full");

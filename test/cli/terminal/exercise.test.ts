@@ -1,7 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { getExercise, hasExercise } from "../../../src/teaching/learn/exercises/exercises.ts";
 import { getLesson, lessonIds } from "../../../src/teaching/learn/lessons.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 import { expectToFit, typeLines } from "./screens.ts";
 
@@ -10,7 +10,7 @@ async function typeInExercise(...lines: string[]): Promise<string[]> {
   return (await typeLines("learn 5", ["", "", ...lines])).slice(2);
 }
 
-test("each step shows its rounds and the task, and a success names the rule", async () => {
+slowTest("each step shows its rounds and the task, and a success names the rule", async () => {
   const [task, first, , solved, next] = await typeInExercise("fail 3", "fail 2", "start 3", "");
   expect(task).toMatch(/Make S1 the leader.*FOLLOWING +FOLLOWING +LEADING.*3 steps left> $/s);
   expect(first).toMatch(/round 2.*S2 leads\.\nYour task: Make S1 the leader.*2 steps left> $/s);
@@ -18,7 +18,7 @@ test("each step shows its rounds and the task, and a success names the rule", as
   expect(next).toContain("(3/3)");
 });
 
-test("the exercise on epochs shows them while they differ, and says where the winning one came from", async () => {
+slowTest("the exercise on epochs shows them while they differ, and says where the winning one came from", async () => {
   const screens = await typeInExercise("fail 3", "fail 2", "start 3");
   const lastEpochs = screens.slice(0, 3).map((screen) =>
     screen
@@ -36,24 +36,24 @@ test("the exercise on epochs shows them while they differ, and says where the wi
   }
 });
 
-test("the text on epochs gives a new leader the zxid that the exercise shows for it", async () => {
+slowTest("the text on epochs gives a new leader the zxid that the exercise shows for it", async () => {
   const [text = "", , , elected] = await typeLines("learn 5", ["", "", "fail 3"]);
   const [, zxid] = /Until that write, .*?(\d:\d)/.exec(text.replaceAll("\n", " ")) ?? [];
   expect(elected).toMatch(new RegExp(`S2 is elected.*zxid now +\\S+ +${zxid} `, "s"));
 });
 
-test("the exercise on epochs announces none while the leader stays", async () => {
+slowTest("the exercise on epochs announces none while the leader stays", async () => {
   const [, followerDown] = await typeInExercise("fail 2");
   expect(followerDown).toMatch(/down +LEADING/);
   expect(followerDown).not.toContain("begins");
 });
 
-test("an exercise shows a zxid such as 1:0 before a vote uses it", async () => {
+slowTest("an exercise shows a zxid such as 1:0 before a vote uses it", async () => {
   const screens = await typeLines("learn 4", ["", "start 2", "start 4", "start 3"]);
   expect(screens.at(-2)).toMatch(/zxid now +0 +0 +1:0 +0 +0\n.*S3 joined S4 late and got a copy .* with zxid 1:0/s);
 });
 
-test("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {
+slowTest("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {
   const screens = await typeLines("learn 10", ["", "", "s", "", "fail 5", "partition 1,2/3,4"]);
   const split = screens[6] ?? "";
   expect(split).toMatch(/\(4, 1:0\).*The zxid 1:0 is the start of epoch 1/s);
@@ -61,7 +61,7 @@ test("on a full screen, the note on a zxid such as 1:0 stays, and the others giv
   expectToFit(split);
 });
 
-test("every way to write a step gives the same screen", async () => {
+slowTest("every way to write a step gives the same screen", async () => {
   const english = [
     "fail S3",
     "--fail 3",
@@ -77,15 +77,14 @@ test("every way to write a step gives the same screen", async () => {
   for (const [index, line] of spellings.entries()) expect(screens[2 * index + 1], line).toBe(expected);
 });
 
-test.each([
-  "fail 3, then fail 2 and start 3",
-  "--fail 3 --fail 2 --restart 3",
-  "S3 宕机，S2 宕机，S3 重启",
-])("one line can have several steps: %s", async (line) => {
-  expect((await typeInExercise(line))[1]).toMatch(/1\. S3 fails.*2\. S2 fails.*Solved!/s);
-});
+sampleEach(["fail 3, then fail 2 and start 3", "--fail 3 --fail 2 --restart 3", "S3 宕机，S2 宕机，S3 重启"])(
+  "one line can have several steps: %s",
+  async (line) => {
+    expect((await typeInExercise(line))[1]).toMatch(/1\. S3 fails.*2\. S2 fails.*Solved!/s);
+  },
+);
 
-test.each([
+sampleEach([
   ["what now", 'Type a step such as "fail 2".'],
   ["3", "Type a step such as"],
   ["do not fail 3", "Type a step such as"],
@@ -106,11 +105,11 @@ test.each([
   expect(solved).toContain("Solved!");
 });
 
-test.each(["S1 and S2 fail", "让 S1 和 S2 宕机"])("%s crashes both, and counts as two steps", async (line) => {
+sampleEach(["S1 and S2 fail", "让 S1 和 S2 宕机"])("%s crashes both, and counts as two steps", async (line) => {
   expect((await typeInExercise(line))[1]).toMatch(/S1 and S2 fail.*1 step left> $/s);
 });
 
-test("a miss says why, and the learner can undo, get a hint or begin again", async () => {
+slowTest("a miss says why, and the learner can undo, get a hint or begin again", async () => {
   const screens = await typeInExercise("fail 2", "fail 3", "start 3", "fail 1", "u", "h", "try again");
   const [task, , second, missed, refused, undone, hint, again] = screens;
   expect(missed).toMatch(/Not solved\. S3 beat S1.*r: try again/s);
@@ -120,20 +119,20 @@ test("a miss says why, and the learner can undo, get a hint or begin again", asy
   expect(again).toBe(task);
 });
 
-test("only the second of two Enters shows the solution", async () => {
+slowTest("only the second of two Enters shows the solution", async () => {
   const [, , first, , again, second] = await typeInExercise("fail 2", "", "h", "", "");
   expect(first).toBe("Press Enter again to see a solution.\n2 steps left> ");
   expect(again).toBe(first);
   expect(second).toContain("A solution: fail 3");
 });
 
-test("where only one kind of step is allowed, its servers are enough, and the zxids stay in view", async () => {
+slowTest("where only one kind of step is allowed, its servers are enough, and the zxids stay in view", async () => {
   const [, , , first, second] = await typeLines("learn 2", ["", "", "1", "S3"]);
   expect(first).toMatch(/zxid now +7 +8 +7 +9 +8/);
   expect(second).toContain("Solved!");
 });
 
-test("s skips an exercise, and b goes back as far as the list of lessons", async () => {
+slowTest("s skips an exercise, and b goes back as far as the list of lessons", async () => {
   const [, ...screens] = await typeInExercise("s", "b", "b", "b", "b");
   const places = screens.map((screen) => /\d\/3|an exercise|Enter: lesson 5/.exec(screen)?.[0]);
   expect(places).toEqual(["3/3", "an exercise", "2/3", "1/3", "Enter: lesson 5", undefined]);
@@ -152,12 +151,12 @@ test("at a question, back shows the text again, and b is an answer", async () =>
   expect(answered).toMatch(/^Wrong/);
 });
 
-test("the end of the input leaves an exercise on a new line", async () => {
+slowTest("the end of the input leaves an exercise on a new line", async () => {
   const ran = await run(["learn", "5"], { columns: 80, rows: 24, isTyped: true, stdin: "\n\n" });
   expect(ran).toMatchObject({ code: 0, err: "", out: expect.stringMatching(/3 steps left> \n$/) });
 });
 
-test.each([
+sampleEach([
   ["oops", "Undone."],
   ["start over", "3 steps left"],
   ["restart", "3 steps left"],
@@ -167,7 +166,7 @@ test.each([
   expect((await typeInExercise("fail 3", line))[2]).toContain(reply);
 });
 
-test.each(["lesson 5", "第5课", "５"])("the list of lessons takes %s, but no other word or number", async (line) => {
+sampleEach(["lesson 5", "第5课", "５"])("the list of lessons takes %s, but no other word or number", async (line) => {
   expect((await typeLines("learn", ["no", "17", line]))[3]).toContain("Lesson 5 of");
 });
 
@@ -190,7 +189,7 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
     (await typeLines(command, [...keys, ...lines])).slice(keys.length, -1);
   const success = /^(?:Solved!|成功了)/m;
 
-  test("is solved by typing the solution that it shows, which the handout has among its answers", async () => {
+  slowTest("is solved by typing the solution that it shows, which the handout has among its answers", async () => {
     const [, , shown = ""] = await type(["", ""]);
     expect(shown).toMatch(/^(?:Your task|任务)/m);
     const [, solution = "none"] = /(?:A solution: |参考答案：)(.*)/.exec(shown) ?? [];
@@ -202,14 +201,14 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
     expect(answers).toContain(solution);
   });
 
-  test("is not solved by copying its examples", async () => {
+  slowTest("is not solved by copying its examples", async () => {
     const [task = ""] = await type([]);
     const examples = task.match(/(?<=^ {2})[a-z]+(?: [\d,/]+)?/gm) ?? [];
     expect(examples).not.toEqual([]);
     expect((await type(examples)).join("")).not.toMatch(success);
   });
 
-  test("names every allowed step, and suggests only those that it takes now", async () => {
+  slowTest("names every allowed step, and suggests only those that it takes now", async () => {
     const { allowed, solution } = getExercise(id);
     const [task = ""] = await type([]);
     for (const kind of allowed) expect(task).toContain(kind);
@@ -224,7 +223,7 @@ describe.each(sample(places))("the exercise after $id, in $lang", ({ id, lesson,
     }
   });
 
-  test("answers each of a series of random lines on one screen of 80x24", async () => {
+  slowTest("answers each of a series of random lines on one screen of 80x24", async () => {
     const sids = Array.from({ length: Number(getExercise(id).setup.servers) }, (_, index) => index + 1);
     const steps = getExercise(id).allowed.flatMap((kind) =>
       sids.map((sid) => (kind === "partition" ? `partition ${sid},${(sid % 5) + 1}` : `${kind} ${sid}`)),

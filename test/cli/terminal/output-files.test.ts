@@ -15,6 +15,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run, runIn } from "../fake-io.ts";
 
 // These tests check how the program writes output to real files.
@@ -38,7 +39,7 @@ function textOf(name: string): string {
   return readFileSync(join(folder, name), "utf8");
 }
 
-test("a truncated compressed file is reported as an input error", async () => {
+slowTest("a truncated compressed file is reported as an input error", async () => {
   const { out: trace } = await run(["simulate", "observer", "--json"]);
   for (const [command, text] of Object.entries({ simulate: "servers: 3\n", table: trace, explain: trace })) {
     const packed = gzipSync(text);
@@ -116,7 +117,7 @@ describe("-o", () => {
 });
 
 describe("a run that fails", () => {
-  test.each(["old", "new"])("leaves the %s file as it was", async (name) => {
+  sampleEach(["old", "new"])("leaves the %s file as it was", async (name) => {
     writeFileSync(join(folder, "old"), "old");
     const { out: trace } = await inFolder(["simulate", "--servers", "30", "--json"]);
     // The truncated trace is long enough that some output is written before the missing end is detected.

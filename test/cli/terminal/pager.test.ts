@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { fakeIo } from "../fake-io.ts";
 
 /** Runs a command on a fake 24-line terminal, and returns the text written directly and the text sent to the pager. */
@@ -29,7 +30,7 @@ test("output taller than the screen goes to the pager in full", async () => {
   expect(await runOnTerminal(["scenarios"], false)).toEqual({ direct: paged, paged: "" });
 });
 
-test("file output and very long output bypass the pager", async () => {
+slowTest("file output and very long output bypass the pager", async () => {
   expect((await runOnTerminal(["simulate", "--servers", "60", "--json"])).paged).toBe("");
   expect((await runOnTerminal(["scenarios", "-o", "names"])).paged).toBe("");
 });

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 import { expectToFit, typeLines } from "./screens.ts";
 
 const commandIn = (screens: readonly string[]) => /To repeat this run:\n +(.*)/.exec(screens.at(-1) ?? "")?.[1];
 
-test.each([
+sampleEach([
   ["--servers 5", "0", "start 1", "--servers 5 --start 1"],
   ["", "0", "fail 1", "five-server-restart --fail 1"],
   ["", "1", "fail 1", "five-server-restart --fail 1"],
@@ -34,7 +34,7 @@ test.each([
   expect(screens[2]).not.toContain("waits");
 });
 
-test("a line says which steps are dropped, and undo brings them back", async () => {
+slowTest("a line says which steps are dropped, and undo brings them back", async () => {
   const [, before, typed, undone, end] = await typeLines("simulate five-server-cold-start --play", [
     "6",
     "fail 1",
@@ -46,7 +46,7 @@ test("a line says which steps are dropped, and undo brings them back", async () 
   expect(end).toContain("S5 joins S3");
 });
 
-test.each([
+sampleEach([
   ["0", "the scenario's steps"],
   ["1", "4 later steps"],
 ])("a step at row %s of five steps replaces %s", async (row, dropped) => {
@@ -54,7 +54,7 @@ test.each([
   expect(typed).toContain(`Your step replaces ${dropped}.`);
 });
 
-test.each([
+sampleEach([
   ["simulate", "1", "start 3", "five-server-restart --then --start 3"],
   ["simulate --servers 5 --start 1,2,3", "0", "fail 1", "--start 1,2,3 --then --fail 1"],
   ["simulate --servers 5 --start 1,2,3", "1", "fail leader", "--start 1,2,3 --then --fail leader"],

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
@@ -10,7 +10,7 @@ const statesOf = (text = "") => tableOf(text)?.replace(/^ +(?:zxid|epoch) .*\n/g
 
 const toResult = ["99", ""];
 
-test("typing start 1 to start 5 gives the articles' table of a first start", async () => {
+slowTest("typing start 1 to start 5 gives the articles' table of a first start", async () => {
   const starts = [1, 2, 3, 4, 5].map((sid) => `start ${sid}`);
   const screens = await typeLines("simulate --servers 5 --play", [...starts, ...toResult]);
   expect(statesOf(screens.at(-2))).toBe(tableOf((await run(["simulate", "five-server-cold-start"])).out));
@@ -25,31 +25,31 @@ test("a typed step is shown row by row, and names the winner last", async () => 
   expect(screens.findIndex((screen) => screen.includes("S5 becomes the leader"))).toBe(6);
 });
 
-test("in a long table, a typed step is not folded into one row", async () => {
+slowTest("in a long table, a typed step is not folded into one row", async () => {
   const [, , typed, next] = await typeLines("simulate rolling-restart --play", ["99", "fail 1; start 1", "99"]);
   expect(typed).toMatch(/S1 fails .*\n +zxid now .*\n\nRow /);
   expect(next).toMatch(/S1 is back .*\n +S1 joins .*\n +zxid now .*\n\nRow /);
 });
 
-test.each([
-  "simulate",
-  "simulate --servers 5 --leader 5 --then --fail 3",
-])("after %s, a second Enter leaves with the command that prints the same table", async (command) => {
-  const lines = ["99", "start 3", "write", "u", "fail 9", "fail leader", ...toResult];
-  const screens = await screensOf(`${command} --play`.split(" "), () => lines.shift() ?? "");
-  expect(screens.at(-2)).toMatch(/^Press Enter again to leave.*\nThe end/);
-  const [, repeat = ""] = /To repeat this run:\n +(.*)/.exec(screens.at(-1) ?? "") ?? [];
-  expect(repeat).toMatch(/ --start 3 --fail leader$/);
-  expect(statesOf(screens[7])).toBe(statesOf((await run(argumentsOf(repeat))).out));
-});
+sampleEach(["simulate", "simulate --servers 5 --leader 5 --then --fail 3"])(
+  "after %s, a second Enter leaves with the command that prints the same table",
+  async (command) => {
+    const lines = ["99", "start 3", "write", "u", "fail 9", "fail leader", ...toResult];
+    const screens = await screensOf(`${command} --play`.split(" "), () => lines.shift() ?? "");
+    expect(screens.at(-2)).toMatch(/^Press Enter again to leave.*\nThe end/);
+    const [, repeat = ""] = /To repeat this run:\n +(.*)/.exec(screens.at(-1) ?? "") ?? [];
+    expect(repeat).toMatch(/ --start 3 --fail leader$/);
+    expect(statesOf(screens[7])).toBe(statesOf((await run(argumentsOf(repeat))).out));
+  },
+);
 
-test("another line between two Enters keeps the demonstration", async () => {
+slowTest("another line between two Enters keeps the demonstration", async () => {
   const screens = await typeLines("simulate --servers 3 --leader 3 --play", ["fail 1", "", "", "what", "", "write"]);
   expect(screens[5]).toMatch(/^Press Enter again/);
   expect(screens.at(-1)).toContain("--fail 1 --write 1");
 });
 
-test.each([
+sampleEach([
   ["en", "S3 becomes the leader", /higher zxid/, "network heals"],
   ["zh-CN", "S3 当选 Leader", /\* .*zxid/, "网络恢复"],
 ])("in %s, a split's rows, result and reason share a screen with the prompt", async (lang, result, reason, healed) => {
@@ -64,7 +64,7 @@ test.each([
   expect([back, undone]).toEqual([first, first]);
 });
 
-test.each([
+sampleEach([
   ["is typed", "", ["99", "split 1,2,3/4,5"]],
   ["ends the scenario", " --partition 1,2,3/4,5", []],
 ])("if a split %s, the first screen of its result says where the deciding zxid came from", async (_, flags, lines) => {
@@ -80,7 +80,7 @@ test("if only some reasons fit below the table, they are those of the newest ele
   expect(first).not.toContain("S1 changed its vote to S2");
 });
 
-test("the prompt also takes a step while the notes of the scenario's own steps fill several screens", async () => {
+slowTest("the prompt also takes a step while the notes of the scenario's own steps fill several screens", async () => {
   const screens = await typeLines("simulate partition --play", [...toResult, "fail leader"]);
   expect(screens[2]).toMatch(/Enter: more notes\)> $/);
   expect(screens.at(-1)).toContain("partition --then --fail leader");
@@ -114,7 +114,7 @@ test("the command that repeats the run keeps --full", async () => {
   expect(screens.at(-1)).toContain("--heal --full");
 });
 
-test("a long series of steps keeps the newest rows and the prompt on one screen", async () => {
+slowTest("a long series of steps keeps the newest rows and the prompt on one screen", async () => {
   const lines = Array.from({ length: 5 }, () => ["fail leader", "start leader"]).flat();
   const screens = await typeLines(
     "simulate --servers 3 --leader 3 --play",
@@ -156,7 +156,7 @@ test("with all servers in --down, all are off until the user starts them", async
   expect(screens[7]).toContain("zk-elect simulate --servers 3 --zxid 9,8,7 --start 1 --then --start 3");
 });
 
-test.each([
+sampleEach([
   ["--play", 0],
   ["--play --protocol raft", 0],
   ["--start 2 --play", 0],
@@ -169,7 +169,7 @@ test.each([
   expect(ran).toMatchObject({ code, err: code === 0 ? "" : expect.stringContaining("all servers are down") });
 });
 
-test.each([
+sampleEach([
   ["--servers 3 --leader 3", /no election|没有发生选举/],
   ["--servers 15 --start 1,2,3,4,5,6,7,8,9,10,11,12,13,14,15", /not shown|从略/],
   ["rolling-restart", /S1/],

@@ -76,13 +76,13 @@ test("the progress of a page rises from 0% to 100% in small steps", async () => 
   expect(rises.filter((rise) => rise < 0 || rise > 10)).toEqual([]);
 });
 
-test.each([
-  "explain five-server-restart --why-not 4",
-  "simulate three-server-first-pair -f html -o page.html",
-])("%s shows no progress without a terminal, or with --quiet", async (command) => {
-  expect((await runWithClock(command, { isTTY: false })).screen).not.toContain("\r");
-  expect((await runWithClock(`${command} --quiet`)).screen).not.toContain("\r");
-});
+sampleEach(["explain five-server-restart --why-not 4", "simulate three-server-first-pair -f html -o page.html"])(
+  "%s shows no progress without a terminal, or with --quiet",
+  async (command) => {
+    expect((await runWithClock(command, { isTTY: false })).screen).not.toContain("\r");
+    expect((await runWithClock(`${command} --quiet`)).screen).not.toContain("\r");
+  },
+);
 
 test("an error while a page is prepared replaces the progress line", async () => {
   const trace = await run(["simulate", "five-server-restart", "--json"]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
@@ -28,7 +28,7 @@ async function pick(flags: string, line: string, title: string): Promise<string>
   return (await typeLines(command, ["99", line, String(number)]))[3] ?? "";
 }
 
-test.each([
+sampleEach([
   ["why", "--brief"],
   ["Why?", "--brief"],
   ["who leads?", "--brief"],
@@ -64,7 +64,7 @@ test.each([
   expect(next).toMatch(/Row 4 of|第 4\//);
 });
 
-test("a question is about the run up to the step in view, with the typed steps", async () => {
+slowTest("a question is about the run up to the step in view, with the typed steps", async () => {
   const lines = ["2", "why", "9", "why not 2", "fail 3", "why"];
   const [, , early, , loser = "", , typed] = await typeLines("simulate five-server-cold-start --play", lines);
   expect(packed(early)).toContain(await explain("--servers 5 --start 1 --brief"));
@@ -81,7 +81,7 @@ test("a question at the result keeps the prompt, and is not about a later expect
   expect(out).not.toContain("expected");
 });
 
-test.each([
+sampleEach([
   ["five-server-restart", "why did S3 fail", "Why is S3 not the leader?", "--why-not 3"],
   ["five-server-cold-start", "S5 has the biggest id, so why isn't it the leader?", "Why is S5 not", "--why-not 5"],
   ["five-server-restart", "what if S3 had not failed?", "Why is S3 not the leader?", "--why-not 3"],
@@ -102,7 +102,7 @@ test.each([
 const paused = "--servers 3 --leader 3 --pause 3";
 const healed = "--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --fail 3 --heal";
 
-test.each([
+sampleEach([
   [paused, "why did the election take so long?", "Why 10 s later?", "timed out waiting for S3"],
   [paused, "what does the star mean?", "vote for another server", "S1 changed its vote to S2"],
   [`${paused} --lang zh-CN`, "为什么要等10秒", "为什么是 10 秒后", "syncLimit"],
@@ -122,15 +122,18 @@ test.each([
   expect(packed(await pick(flags, line, title))).toContain(packed(text));
 });
 
-test("a question on writes gets the notes of the run first, and the general answer only without such notes", async () => {
-  const [, , withWrites] = await typeLines(`simulate ${healed} --play`, ["99", "can data be lost?"]);
-  expect(listEntries(withWrites)[0]).toBe("What happened to the writes in this run?");
-  expect(listEntries(withWrites)).toContain("Can an acknowledged write be lost?");
-  const [, , without] = await typeLines(`simulate ${paused} --play`, ["99", "can data be lost?"]);
-  expect(without).toContain("Best match:\nCan an acknowledged write be lost?");
-});
+slowTest(
+  "a question on writes gets the notes of the run first, and the general answer only without such notes",
+  async () => {
+    const [, , withWrites] = await typeLines(`simulate ${healed} --play`, ["99", "can data be lost?"]);
+    expect(listEntries(withWrites)[0]).toBe("What happened to the writes in this run?");
+    expect(listEntries(withWrites)).toContain("Can an acknowledged write be lost?");
+    const [, , without] = await typeLines(`simulate ${paused} --play`, ["99", "can data be lost?"]);
+    expect(without).toContain("Best match:\nCan an acknowledged write be lost?");
+  },
+);
 
-test("a menu leaves out entries that hardly match", async () => {
+slowTest("a menu leaves out entries that hardly match", async () => {
   const [, , menu] = await typeLines(`simulate ${paused} --play`, ["99", "what does the star mean?"]);
   expect(listEntries(menu)).toEqual([
     "Why did servers vote for another server (*)?",
@@ -138,7 +141,7 @@ test("a menu leaves out entries that hardly match", async () => {
   ]);
 });
 
-test.each([
+sampleEach([
   ["", "Is ZooKeeper CP or AP?", false],
   ["", "does the partition leader in Kafka matter here?", true],
   ["kafka-offline-partition ", "does the partition leader matter here?", true],
@@ -150,7 +153,7 @@ test.each([
   expect(entries.filter((entry) => entry.startsWith("Misconception")).length).toBeLessThanOrEqual(1);
 });
 
-test("a next step runs only when it is picked, and Enter only closes the menu", async () => {
+slowTest("a next step runs only when it is picked, and Enter only closes the menu", async () => {
   const question = "what if S2 fails?";
   const lines = ["99", question, "", question, "9", "1"];
   const [, last, menu, closed, , refused, picked] = await typeLines(`simulate ${paused} --play`, lines);
@@ -160,13 +163,13 @@ test("a next step runs only when it is picked, and Enter only closes the menu", 
   expect(picked).toContain("2. S2 fails");
 });
 
-test("a what-if that no entry runs is told to type a step, which works while the menu is open", async () => {
+slowTest("a what-if that no entry runs is told to type a step, which works while the menu is open", async () => {
   const [, , menu, typed] = await typeLines(`simulate ${paused} --play`, ["99", "what if S1 pauses?", "pause 1"]);
   expect(menu).toContain('type a step to try it, such as "pause 1"');
   expect(typed).toContain("2. S1 pauses");
 });
 
-test("the menu offers to heal the network only while it is split", async () => {
+slowTest("the menu offers to heal the network only while it is split", async () => {
   const lines = ["99", "what if the network heals?"];
   const [, , whileSplit] = await typeLines("simulate --servers 3 --leader 3 --partition 3/1,2 --play", lines);
   const [, , afterwards] = await typeLines("simulate --servers 3 --leader 3 --partition 3/1,2 --heal --play", lines);
@@ -174,7 +177,7 @@ test("the menu offers to heal the network only while it is split", async () => {
   expect(afterwards).not.toContain('runs "heal"');
 });
 
-test("of many notes, an answer keeps the latest, and counts the others", async () => {
+slowTest("of many notes, an answer keeps the latest, and counts the others", async () => {
   const answered = await pick("--servers 9 --start 1,2,3,4,5", "what does the star mean?", "vote for another server");
   expect(answered).toMatch(/leaves out 1 earlier note\.\)\nStep 3: .*\nStep 5: /s);
 });
@@ -198,7 +201,7 @@ test.each(
   }
 });
 
-test("no entry gives away a row that is not shown yet", async () => {
+slowTest("no entry gives away a row that is not shown yet", async () => {
   const lines = [
     "?",
     "did S2 win?",
@@ -220,7 +223,7 @@ test("no entry gives away a row that is not shown yet", async () => {
   expect(atTimeout).toContain("Why 10 s later?");
 });
 
-test.each([
+sampleEach([
   ["what is an epoch?", "one leader's time in office"],
   ["什么是脑裂", "a failure in which two leaders"],
   ["split brain", "a failure in which two leaders"],
@@ -250,16 +253,15 @@ test.each([
   expect(packed((await run(argumentsOf(command))).out)).toContain(packed(start));
 });
 
-test.each([
-  "what is the epoch of the new leader?",
-  "how many servers are up?",
-  "原来的leader是谁",
-])("%s may ask about the run, so it gets a menu", async (line) => {
-  const [, , answered] = await typeLines("simulate --play", ["99", line]);
-  expect(listEntries(answered)).not.toEqual([]);
-});
+sampleEach(["what is the epoch of the new leader?", "how many servers are up?", "原来的leader是谁"])(
+  "%s may ask about the run, so it gets a menu",
+  async (line) => {
+    const [, , answered] = await typeLines("simulate --play", ["99", line]);
+    expect(listEntries(answered)).not.toEqual([]);
+  },
+);
 
-test("a question on why a server has one vote does not pass for one on the size of a quorum", async () => {
+slowTest("a question on why a server has one vote does not pass for one on the size of a quorum", async () => {
   const [, answered] = await typeLines("simulate --play", ["为什么只投一票"]);
   expect(answered).not.toContain("Best match");
 });
@@ -306,7 +308,7 @@ test("a long answer takes the lines that are kept for a reply, rather than a row
   expect(answered.split("\n")).toHaveLength(21);
 });
 
-test.each([
+sampleEach([
   ["--play", "5", "why not 9", "no server 9"],
   ["--play", "5", "fial 3", "not understood"],
   ["--play", "5", "prtition 1/2,3,4,5", "not understood"],
@@ -318,20 +320,16 @@ test.each([
   expect(refused.split("\n")).toEqual([expect.stringContaining(reply), expect.stringMatching(`^Row ${row} of `)]);
 });
 
-test.each([
-  "is S1 down",
-  "is 3 back",
-  "fail 1?",
-  "heal?",
-  "S1挂没挂",
-  "恢复网络吗",
-])("%s runs no step", async (line) => {
-  expect((await typeLines("simulate --play", ["99", line])).at(-1)).not.toContain("To repeat this run");
-  const [, , , , reply] = await typeLines("learn 5", ["", "", "fail 3", line]);
-  expect(reply).toMatch(/^Type a step.*2 steps left> $/s);
-});
+sampleEach(["is S1 down", "is 3 back", "fail 1?", "heal?", "S1挂没挂", "恢复网络吗"])(
+  "%s runs no step",
+  async (line) => {
+    expect((await typeLines("simulate --play", ["99", line])).at(-1)).not.toContain("To repeat this run");
+    const [, , , , reply] = await typeLines("learn 5", ["", "", "fail 3", line]);
+    expect(reply).toMatch(/^Type a step.*2 steps left> $/s);
+  },
+);
 
-test.each(["en", "zh-CN", "zh-TW"])("in %s, the prompt takes every step and question of its help", async (lang) => {
+sampleEach(["en", "zh-CN", "zh-TW"])("in %s, the prompt takes every step and question of its help", async (lang) => {
   const command = `simulate --servers 3 --leader 3 --play --lang ${lang}`;
   const [, help = "", same] = await typeLines(command, ["help", "？"]);
   expect(same).toBe(help);

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run } from "../fake-io.ts";
 
 const call = (line: string, files: Record<string, string> = {}) => run(line.split(" "), { files });
@@ -29,7 +29,7 @@ describe("step flags alone", () => {
     expect((await call("simulate --fail 1 --then --fail 2")).err).toContain("built-in example");
   });
 
-  test.each([
+  sampleEach([
     ["en", "keeps its steps if --then comes before all of yours"],
     ["zh-CN", "--then 写在所有步骤之前"],
   ])("are told in %s where --then keeps the example's steps", async (language, words) => {
@@ -41,11 +41,11 @@ describe("step flags alone", () => {
     expect((await call("simulate --stop 3 --protocol raft")).err).toContain("stop is simulated as a crash");
   });
 
-  test("act on three servers in check, which does not speak of the example", async () => {
+  slowTest("act on three servers in check, which does not speak of the example", async () => {
     expect(await call("check --fail 3")).toEqual(await call("check --servers 3 --fail 3"));
   });
 
-  test("still define the servers if they name them all", async () => {
+  slowTest("still define the servers if they name them all", async () => {
     expect(await call("simulate --start 1,2,3")).toEqual(await call("simulate --servers 3 --start 1,2,3"));
   });
 
@@ -56,7 +56,7 @@ describe("step flags alone", () => {
     });
   });
 
-  test.each(["en", "zh-CN"])("say in %s how to bring back a server that the example crashes", async (language) => {
+  sampleEach(["en", "zh-CN"])("say in %s how to bring back a server that the example crashes", async (language) => {
     expect((await call(`simulate --start 3 --lang ${language}`)).err).toContain("--then");
     expect(await call("simulate --then --start 3")).toMatchObject({
       out: expect.stringContaining("S3 is back"),
@@ -64,7 +64,7 @@ describe("step flags alone", () => {
     });
   });
 
-  test("that need the example's own step suggest a command that runs", async () => {
+  slowTest("that need the example's own step suggest a command that runs", async () => {
     const [, command = ""] = /use (zk-elect .*)/.exec((await call("simulate --restart 3")).err) ?? [];
     expect((await run(argumentsOf(command))).out).toContain("S3 is back");
   });
@@ -74,7 +74,9 @@ describe("--down next to --start", () => {
   test("keeps its result, and gets a note whose flag crashes the server", async () => {
     const { out, err } = await call("simulate --servers 5 --start 1,2,3,4,5 --down 3");
     expect(out).toBe((await call("simulate --servers 5 --start 1,2,3,4,5")).out);
-    expect(linesOf(err)).toEqual([expect.stringMatching(/starts S3\. .* remove --down, and put --fail 3 after --start$/)]);
+    expect(linesOf(err)).toEqual([
+      expect.stringMatching(/starts S3\. .* remove --down, and put --fail 3 after --start$/),
+    ]);
     expect((await call("simulate --servers 5 --start 1,2,3,4,5 --fail 3")).out).toContain("S3 fails");
   });
 
@@ -89,7 +91,7 @@ describe("--down next to --start", () => {
   });
 });
 
-test.each(["restart", "wipe", "重启"])("%s of a running server in a file names the step before it", async (step) => {
+sampleEach(["restart", "wipe", "重启"])("%s of a running server in a file names the step before it", async (step) => {
   const fileWith = (steps: string) => ({ "c.yaml": `servers: 3\nleader: 3\nsteps: [${steps}]\n` });
   const { err } = await call("simulate c.yaml", fileWith(`${step}: 3`));
   const [, crash] = /crash it first, with the step "(.*)"/.exec(err) ?? [];

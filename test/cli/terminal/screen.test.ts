@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { fakeIo, run } from "../fake-io.ts";
 
 const terminal = { columns: 80, rows: 24, isTyped: true, stdin: "" };
@@ -28,7 +29,7 @@ test("a screen has the width that the window has now, and not the one at the sta
   expect(ran.out).toBe(narrow.out);
 });
 
-test("without a line editor, Ctrl-C at a prompt prints only the latest command", async () => {
+slowTest("without a line editor, Ctrl-C at a prompt prints only the latest command", async () => {
   const ran = { code: -1, out: "", err: "", files: {} };
   const waiting = new Set<{ text: string }>();
   const printOnInterrupt = (text: string) => {

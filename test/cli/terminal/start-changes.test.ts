@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 import { expectToFit, typeLines } from "./screens.ts";
 
 const packed = (text = "") => text.replace(/\s/g, "");
 const restart = "simulate five-server-restart --play";
 
-test.each([
+sampleEach([
   ["five-server-restart", "4.zxid=8", "4.zxid=8"],
   ["five-server-restart", "what if S4.zxid = 8 and 5.up?", "4.zxid=8 5.up"],
   ["five-server-restart", "如果4.down会怎样？", "4.down"],
@@ -25,7 +26,7 @@ test("a start that no real ensemble can have gets its note", async () => {
   expect(answered).toMatch(/S1 would lead.*newer epoch than leader S3\. This cannot happen/s);
 });
 
-test.each([
+sampleEach([
   ["4.zxid=abc", 'found "abc"'],
   ["4.zxd=8", "did you mean zxid?"],
   ["9.up", "no server 9"],
@@ -34,7 +35,7 @@ test.each([
   expect(refused.split("\n")).toEqual([expect.stringContaining(reply), expect.stringMatching(/^Row 5 of/)]);
 });
 
-test.each([
+sampleEach([
   ["What if S1 had a higher epoch?", ["1.epoch=2"]],
   ["what if S2 had a lower zxid?", ["2.zxid=6"]],
   ["what if S4 had newer data than S2?", ["4.zxid=9"]],
@@ -55,24 +56,24 @@ test.each([
   expect(offered).toEqual(changes.map((change, index) => [String(index + 1), change]));
 });
 
-test("the zxid below 1:0 is 0", async () => {
+slowTest("the zxid below 1:0 is 0", async () => {
   const command = "simulate --servers 3 --zxid 1:0 --start 1+2+3 --play";
   const [, , menu] = await typeLines(command, ["99", "what if S3 had a lower zxid?"]);
   expect(menu).toContain('(runs "3.zxid=0")');
 });
 
-test("the change runs when it is picked", async () => {
+slowTest("the change runs when it is picked", async () => {
   const [, , , picked] = await typeLines(`${restart} --lang zh-CN`, ["99", "如果1号的epoch更大呢", "1"]);
   const { out } = await run("explain five-server-restart --what-if 1.epoch=2 --lang zh-CN".split(" "));
   expect(packed(picked)).toContain(packed(out.split("\n\n")[0]));
 });
 
-test("a question that names a crash and an epoch gets the crash first", async () => {
+slowTest("a question that names a crash and an epoch gets the crash first", async () => {
   const [, , menu] = await typeLines(restart, ["99", "what if S1 fails in epoch 2?"]);
   expect(menu).toMatch(/1\. What if S1 fails now.*2\. What if S1 had started with epoch 2/s);
 });
 
-test.each([
+sampleEach([
   ["--servers 3", true],
   ["--servers 3 --lang zh-CN", true],
   ["--servers 3 --protocol raft", false],

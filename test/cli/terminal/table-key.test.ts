@@ -1,6 +1,6 @@
 /** The key of `simulate --play` is checked against the text of the screens before it. */
 import { expect, test } from "vitest";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
 const heading = /^(?:The symbols in this table:|表里的符号：)$/m;
@@ -112,7 +112,7 @@ test.each(sample(runs, 4))("in %s, the key has each symbol of each screen, and n
 
 const coldStart = "simulate --servers 5 --start 1,2,3,4,5 --write 2 --fail 3 --play";
 
-test.each([
+sampleEach([
   ["✔", "enough votes to win"],
   ["1 each", "each candidate has one vote"],
   ["what does down mean?", "the server has crashed"],
@@ -133,12 +133,12 @@ test("the key tells the write 1 from the write 1:1, and keeps 1:1 when 2:1 appea
   expect(keyOn(answered)).toMatch(/^ {2}zxid 2:1 +write 1 of epoch 2\. A zxid is epoch:counter\. Likewise 1:1$/m);
 });
 
-test.each(["各 1 票是什么意思", "宕机是什么意思？", "S3：3"])("%s gets the key at once", async (line) => {
+sampleEach(["各 1 票是什么意思", "宕机是什么意思？", "S3：3"])("%s gets the key at once", async (line) => {
   const [, , answered] = await typeLines(`${coldStart} --lang zh-CN`, ["99", line]);
   expect(keyOn(answered)).toContain("这台服务器崩溃了");
 });
 
-test.each([
+sampleEach([
   "?",
   "What do the two numbers in the brackets mean?",
   "what is the second number?",
@@ -164,7 +164,7 @@ test("where groups vote, the key says that a count is of groups", async () => {
   expect(keyOn(answered)).toMatch(/S(\d): \d groups? +the number of groups that vote for S\1/);
 });
 
-test.each([
+sampleEach([
   ["2", "what does the tick mean?"],
   ["99", "what is a tick?"],
   ["99", "tick"],

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import { typeLines } from "./screens.ts";
 
 /** Types the lines under five healthy servers. Returns the answer to the first, and the steps that were taken. */
@@ -8,7 +9,7 @@ async function type(lines: readonly string[], language = "en") {
   return { answer: screens[1]?.replaceAll("\n", " ") ?? "", steps: steps.replace(/ --lang.*/, "") };
 }
 
-test.each([
+sampleEach([
   ["cut S1 off from the leader", "partition S1", "en"],
   ["disconnect 1 and 2 from 3-4", "partition 1,2", "en"],
   ["split 1 vs 5", "partition 1", "en"],
@@ -35,7 +36,7 @@ test.each([
   expect((await type([line])).steps).toBe(steps);
 });
 
-test.each(["wipe", "restart"])("%s of a running server says to crash it first, which works", async (word) => {
+sampleEach(["wipe", "restart"])("%s of a running server says to crash it first, which works", async (word) => {
   expect((await type([`${word} 1`])).answer).toContain("S1 is still running. Crash it first: fail 1");
   expect((await type([`fail 1; ${word} 1`])).steps).toBe(`--fail 1 --${word} 1`);
 });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { scenarioAdvice } from "../../core/scenario/field-advice.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run, runAndGetErrors, systemError } from "../fake-io.ts";
 
 /** Returns the errors for a file, without the file name. Also checks that standard input gives the same errors. */
@@ -17,7 +18,7 @@ const hexOrPair = 'expected a zxid (an integer, "0x…" or "epoch:counter")';
 const tooLarge = "does not fit in 64 bits (0x0 to 0xffffffffffffffff)";
 
 describe("an invalid YAML scenario", () => {
-  test.each<[string, string, string[]]>([
+  sampleEach<[string, string, string[]]>([
     ["is empty", "", [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
     ["has only whitespace", "\n \n", [" this input is empty; expected a scenario (JSON, YAML or zoo.cfg)"]],
     ["is indented with a tab", "servers:\n\t- 1\n", ["2:1: this line is indented with a tab; expected spaces"]],
@@ -110,7 +111,7 @@ describe("an invalid trace", async () => {
   const lines = (await run(["simulate", "five-server-restart", "--json"])).out.trimEnd().split("\n");
   const [header = "", second = ""] = lines;
 
-  test.each<[string, string, string]>([
+  sampleEach<[string, string, string]>([
     ["is empty", "", "1: the trace is empty; a trace must begin with a header line"],
     ["has only whitespace", "\n\n", "1: the trace is empty; a trace must begin with a header line"],
     [
@@ -165,7 +166,7 @@ describe("an invalid trace", async () => {
     ]);
   });
 
-  test("gives no output in any format if it is truncated", async () => {
+  slowTest("gives no output in any format if it is truncated", async () => {
     const stdin = lines.slice(0, -1).join("\n");
     for (const format of ["table", "markdown", "csv", "ndjson", "json"]) {
       expect(await runAndGetErrors(["table", "-f", format], { stdin })).toHaveLength(1);

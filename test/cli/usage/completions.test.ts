@@ -1,6 +1,6 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 async function completeWords(...words: string[]): Promise<string[]> {
@@ -9,7 +9,7 @@ async function completeWords(...words: string[]): Promise<string[]> {
   return out.split("\n").slice(0, -1);
 }
 
-test.each([
+sampleEach([
   [["sim"], ["simulate"]],
   [
     ["simulate", "late-j"],

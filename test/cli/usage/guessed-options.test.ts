@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleEach } from "../../support/tiers.ts";
 import { argumentsOf, run, runAndGetErrors, runIn } from "../fake-io.ts";
 
-test.each([
+sampleEach([
   ["simulate --servers 5 --order 5,4,3,2,1", "one after another, write --start 5,4,3,2,1"],
   ["simulate --start-order=3,1,2", "one after another, write --start 3,1,2"],
   ["simulate --simultaneous", "--start 1+2+3"],

@@ -1,8 +1,9 @@
 import { expect, test } from "vitest";
 import { languages } from "../../../src/core/messages/languages.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
-test.each(languages)("the example scenario in the help runs and meets its expectation, in %s", async (language) => {
+sampleEach(languages)("the example scenario in the help runs and meets its expectation, in %s", async (language) => {
   const { out } = await run(["help", "scenario", "--lang", language]);
   const yaml = out.slice(out.indexOf("servers:"), out.indexOf("\n\n  zk-elect"));
   const { code, err } = await run(["simulate", "help.yaml", "--lang", language], { files: { "help.yaml": yaml } });

@@ -3,6 +3,7 @@
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { textOf } from "../../real-ensembles/replay/support/trace-logs.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { run, runIn } from "../fake-io.ts";
 
 const program = "node zk.cjs";
@@ -24,7 +25,7 @@ test.each([
   expect(out).not.toContain("zk-elect");
 });
 
-test.each([
+sampleEach([
   "learn --markdown",
   "learn 1 --markdown",
   "learn 1 --json",
@@ -37,7 +38,7 @@ test.each([
   expect(out).not.toContain(program);
 });
 
-test.each([
+sampleEach([
   [["quiz"], []],
   [["quiz", "--random", "--seed", "1", "--questions", "3"], []],
   [
@@ -56,7 +57,7 @@ test("the run that shows a loss of data names it", async () => {
   expect(out).toContain(`${program} simulate one-wiped --start`);
 });
 
-test.each([
+sampleEach([
   [false, "'a 1'"],
   [true, '"a 1"'],
 ])("the error about several ensembles names it, and quotes for the shell (Windows: %s)", async (isWindows, folder) => {

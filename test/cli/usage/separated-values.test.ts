@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { property, seededBy } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { run, runAndGetErrors } from "../fake-io.ts";
 
 const files = { "plain.csv": "sid,zxid\n1,9\n2,8\n3,7\n" };
@@ -30,7 +30,7 @@ const styles = fc.record({
   sides: fc.constantFrom("spaces", "quoted", "slash"),
 });
 
-test("a random description gives the same trace in both spellings", property, async () => {
+slowTest("a random description gives the same trace in both spellings", property, async () => {
   await fc.assert(
     fc.asyncProperty(descriptions, styles, async ({ zxids, order, failed, sideSize }, style) => {
       const [left, right] = [order.slice(0, sideSize), order.slice(sideSize)];
@@ -59,7 +59,7 @@ test("a random description gives the same trace in both spellings", property, as
   );
 });
 
-test.each([
+sampleEach([
   ["run -n 3 --verbose --server 1 2", "simulate --servers 3 --messages --server 1,2"],
   ["explain --sids 1,2,4 --zxid 8 9 7 --why 4", "explain --sids 1,2,4 --zxid 8,9,7 --why-not 4"],
   ["simulate --servers 3,1,2 --zxid 3=7,S1=9,2=8", "simulate --servers 3,1,2 --zxid 7,9,8"],
@@ -73,7 +73,7 @@ test.each([
 });
 
 describe("a word after a list stays the input", () => {
-  test("if a file has that name", async () => {
+  slowTest("if a file has that name", async () => {
     const { out } = await run(["simulate", "--fail", "1", "2"], { files: { 2: files["plain.csv"] } });
     expect(out).toBe((await call("simulate plain.csv --fail 1")).out);
   });
@@ -83,7 +83,7 @@ describe("a word after a list stays the input", () => {
   });
 });
 
-test.each([
+sampleEach([
   [
     "1,2,3 4,5",
     [
@@ -107,7 +107,7 @@ test.each([
   expect(await run([...flags, sides])).toMatchObject({ code: 0, out: (await run([...flags, expected.join("/")])).out });
 });
 
-test.each([
+sampleEach([
   "--servers 5 --leader 5 --partition 1,2,3 4,5",
   "--servers 5 --leader 5 --partition S1,S2 S3",
   "--servers 5 --leader 5 --partition 1 2,3",

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run, runIn } from "../fake-io.ts";
 
 const call = (line: string, files: Record<string, string> = {}) => run(line.split(" "), { files });
@@ -7,7 +8,7 @@ const linesOf = (text: string) => text.split("\n").filter((line) => line !== "")
 describe("a stray word after a scenario", () => {
   const files = { "c.yaml": "servers: 3\nleader: 3\n" };
 
-  test.each(["c.yaml", "five-server-restart"])("is the only error about %s, whose command answers", async (name) => {
+  sampleEach(["c.yaml", "five-server-restart"])("is the only error about %s, whose command answers", async (name) => {
     const { code, err } = await call(`explain ${name} S1 --fail leader`, files);
     expect([code, linesOf(err)]).toEqual([2, [expect.stringContaining('unexpected argument "S1"')]]);
     const [, command = ""] = /run: (.*)/.exec(err) ?? [];
@@ -23,7 +24,7 @@ describe("a stray word after a scenario", () => {
     expect((await call("explain zoo.cfg dta", { "zoo.cfg": config })).err).toContain("dta: no such file");
   });
 
-  test("is not assumed next to a folder of logs", async () => {
+  slowTest("is not assumed next to a folder of logs", async () => {
     const { err } = await runIn("fixtures", [
       "explain",
       "scenarios/five-server-restart.yaml",
@@ -37,7 +38,7 @@ describe("a stray word after a scenario", () => {
     expect((await call("explain c.yaml --fail 1,2 3", files)).err).toContain("--fail 1,2,3");
   });
 
-  test.each([
+  sampleEach([
     ["logs/leader-crash/zoo*.log", "leads"],
     ["logs/leader-crash", "leads"],
   ])("is not assumed for %s", async (logs, answer) => {

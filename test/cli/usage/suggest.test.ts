@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
 test.each([
@@ -14,7 +15,7 @@ test.each([
   expect(await runAndGetErrors(line.split(" "))).toEqual([expect.stringMatching(advice)]);
 });
 
-test.each(["wait", "for", "at", "cut"])("the error for --%s shows steps that a file can run", async (name) => {
+sampleEach(["wait", "for", "at", "cut"])("the error for --%s shows steps that a file can run", async (name) => {
   const [error = ""] = await runAndGetErrors(["simulate", `--${name}`, "100"]);
   const steps = /steps: .*/.exec(error)?.[0];
   expect(steps).toContain(`${name}: `);
@@ -52,7 +53,7 @@ test("scenarios NAME --format yaml prints the scenario's file", async () => {
   expect(await run(["scenarios", "late-joiner", "--format", "yaml"])).toEqual(await run(["scenarios", "late-joiner"]));
 });
 
-test.each(["split brain", "过半机制", "what is a zxid"])("explain %s leads to rules", async (term) => {
+sampleEach(["split brain", "过半机制", "what is a zxid"])("explain %s leads to rules", async (term) => {
   const { code, err } = await runIn(import.meta.dirname, ["explain", ...term.split(" ")]);
   expect(code).toBe(2);
   expect(err).toBe(`zk-elect: no scenario or file "${term}"; to look up this term, run: zk-elect rules '${term}'\n`);
@@ -64,19 +65,18 @@ test("rules needs no quotes around a term of several words", async () => {
   expect(await run(["rules", "split", "brain"])).toEqual(quoted);
 });
 
-test.each([
-  "a.ndjson b.ndjson",
-  "a.yaml b.yaml",
-  "a.yaml b.ndjson",
-])("explain %s leads to one input at a time", async (line) => {
-  const trace = (await run(["simulate", "--json"])).out;
-  const files = { "a.ndjson": trace, "b.ndjson": trace, "a.yaml": "servers: 3\n", "b.yaml": "servers: 5\n" };
-  const [first = "", second = ""] = line.split(" ");
-  expect(await runAndGetErrors(["explain", first, second], { files })).toEqual([
-    `explain reads one scenario or trace at a time; run it for each, as in: zk-elect explain ${first}`,
-  ]);
-  expect((await run(["explain", first], { files })).code).toBe(0);
-});
+sampleEach(["a.ndjson b.ndjson", "a.yaml b.yaml", "a.yaml b.ndjson"])(
+  "explain %s leads to one input at a time",
+  async (line) => {
+    const trace = (await run(["simulate", "--json"])).out;
+    const files = { "a.ndjson": trace, "b.ndjson": trace, "a.yaml": "servers: 3\n", "b.yaml": "servers: 5\n" };
+    const [first = "", second = ""] = line.split(" ");
+    expect(await runAndGetErrors(["explain", first, second], { files })).toEqual([
+      `explain reads one scenario or trace at a time; run it for each, as in: zk-elect explain ${first}`,
+    ]);
+    expect((await run(["explain", first], { files })).code).toBe(0);
+  },
+);
 
 test("explain with two built-in scenarios leads to one input at a time", async () => {
   const { code, err } = await runIn(import.meta.dirname, ["explain", "late-joiner", "five-server-restart"]);
@@ -105,15 +105,14 @@ async function findLeader(args: readonly string[], stdin = "") {
   return JSON.parse((await run(["explain", ...args, "--json"], { stdin })).out).answer.leader;
 }
 
-test.each([
-  "simulate --servers 5 --sequential",
-  "explain --sequential --lang zh-CN",
-  "simulate 3/9 4/8",
-])("the error for %s has two examples that run", async (line) => {
-  const [error = ""] = await runAndGetErrors(line.split(" "));
-  const examples = error.match(/(?<=zk-elect (?:--lang \S+ )?\w+ )--[\w ,-]+/g) ?? [];
-  expect(await Promise.all(examples.map((flags) => findLeader(flags.split(" "))))).toEqual([3, 1]);
-});
+sampleEach(["simulate --servers 5 --sequential", "explain --sequential --lang zh-CN", "simulate 3/9 4/8"])(
+  "the error for %s has two examples that run",
+  async (line) => {
+    const [error = ""] = await runAndGetErrors(line.split(" "));
+    const examples = error.match(/(?<=zk-elect (?:--lang \S+ )?\w+ )--[\w ,-]+/g) ?? [];
+    expect(await Promise.all(examples.map((flags) => findLeader(flags.split(" "))))).toEqual([3, 1]);
+  },
+);
 
 test("the error for an unknown field has two examples that run", async () => {
   const [error = ""] = await runAndGetErrors(["simulate", "-"], { stdin: "servers: 3\nsequential: true\n" });
@@ -121,13 +120,13 @@ test("the error for an unknown field has two examples that run", async () => {
   expect(await Promise.all(examples.map((text) => findLeader(["-"], text)))).toEqual([1, 2]);
 });
 
-test.each(["simulate", "explain"])("%s with one argument for each vote leads to the same votes", async (command) => {
+sampleEach(["simulate", "explain"])("%s with one argument for each vote leads to the same votes", async (command) => {
   const { code, err } = await runIn(import.meta.dirname, [command, "(3,9)", "(4,8)", "(5,8)", "--full"]);
   expect([code, err.split("run: ")[1]]).toEqual([2, `zk-elect ${command} '(3,9) (4,8) (5,8)' --full\n`]);
   expect(await findLeader(["(3,9) (4,8) (5,8)"])).toBe(3);
 });
 
-test("a step that reconnects one server leads to a heal step that runs", async () => {
+slowTest("a step that reconnects one server leads to a heal step that runs", async () => {
   const scenarioWith = (step: string) => ({ stdin: `servers: 3\nsteps:\n  - partition: [[3]]\n  - ${step}\n` });
   const [error = ""] = await runAndGetErrors(["simulate", "-"], scenarioWith("reconnect: 3"));
   const [, step = ""] = /did you mean (.*)\?$/.exec(error) ?? [];

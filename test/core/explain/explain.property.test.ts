@@ -25,7 +25,7 @@ async function readBack(lines: readonly TraceLine[]): Promise<TraceLine[]> {
 }
 
 describe("every claim of an explanation is true", () => {
-  test("for any simulation", property, () => {
+  slowTest("for any simulation", property, () => {
     fc.assert(
       fc.property(runOf(), ({ cluster }) => {
         const lines = linesOf(cluster);
@@ -72,7 +72,7 @@ describe("every claim of an explanation is true", () => {
 });
 
 describe("a trace that is written and read back", () => {
-  test("gets the same explanation as its simulation", property, async () => {
+  slowTest("gets the same explanation as its simulation", property, async () => {
     await fc.assert(
       fc.asyncProperty(runOf(), async ({ cluster }) => {
         const lines = linesOf(cluster);

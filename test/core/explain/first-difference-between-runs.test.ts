@@ -12,7 +12,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { matchSteps, parseChanges } from "../../../src/core/scenario/what-if.ts";
 import { applyChanges } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property, runs } from "../../support/property-runs.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { read } from "../scenario/helpers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { run, scenario } from "./what-if/run.ts";
@@ -44,7 +44,7 @@ function describeFirstDifference(cluster: Cluster, changes: string): string {
   return formatDivergence(findFirstDivergence(one, other, matchSteps(cluster, parseChanges(changes))));
 }
 
-test.each([
+sampleEach([
   // In round 2, every server receives every vote. S1 normally adopts (2, 8) by sid, but adopts (4, 9) if S4 has zxid 9.
   ["five-server-restart", "4.zxid=9", "parts 1/1, round 2, server 1: votes 2 / votes 4"],
   // Both runs have the same candidates, but different rules decide.

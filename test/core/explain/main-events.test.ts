@@ -4,19 +4,21 @@ import { findLastWonElection } from "../../../src/core/explain/short/how-elected
 import { describeWhatHappened, shortenEarlierSteps } from "../../../src/core/explain/short/main-events.ts";
 import { type StepStatement, stepAt } from "../../../src/core/explain/short/statements.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { allStart, allVote, type Ensemble, logs, traceOf } from "../views/scripted-trace.ts";
 import { at, claims, votes } from "../views/statements.ts";
 
 type Case = readonly [when: string, script: string, expected: readonly object[], ensemble?: Ensemble];
 
 function testStatements(kind: StepStatement["kind"], cases: readonly Case[]): void {
-  test.each(
-    cases.map((one) => [one[0], one] as const),
-  )(`the statements "${kind}" fit a trace in which %s`, (_, one) => {
-    const [, script, expected, ensemble] = one;
-    const statements = describeWhatHappened(timelineOf(traceOf(script, ensemble)));
-    expect(statements.filter((statement) => statement.kind === kind)).toMatchObject(expected);
-  });
+  sampleEach(cases.map((one) => [one[0], one] as const))(
+    `the statements "${kind}" fit a trace in which %s`,
+    (_, one) => {
+      const [, script, expected, ensemble] = one;
+      const statements = describeWhatHappened(timelineOf(traceOf(script, ensemble)));
+      expect(statements.filter((statement) => statement.kind === kind)).toMatchObject(expected);
+    },
+  );
 }
 
 const led: Ensemble = { leader: 3 };

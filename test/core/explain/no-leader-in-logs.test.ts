@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { explain, fixtures, unknownObservers, unknownVoters } from "./explain-log.ts";
 
 const endsEarly = "logs/apache-conf/zookeeper-1.log";
@@ -47,16 +48,14 @@ describe("if the servers without a log may have a leader", () => {
   });
 });
 
-test.each([
-  unknownObservers,
-  unknownVoters,
-  endsEarly,
-  "logs/port-taken/zookeeper-2.log",
-])("the short text for %s points to diagnose, and does not explain majorities", async (log) => {
-  const text = await explain(log);
-  expect(text).toContain("Run zk-elect diagnose");
-  expect(text).not.toContain("A minority cannot");
-});
+sampleEach([unknownObservers, unknownVoters, endsEarly, "logs/port-taken/zookeeper-2.log"])(
+  "the short text for %s points to diagnose, and does not explain majorities",
+  async (log) => {
+    const text = await explain(log);
+    expect(text).toContain("Run zk-elect diagnose");
+    expect(text).not.toContain("A minority cannot");
+  },
+);
 
 test("the short text points to diagnose only once if the logs contain no votes", async () => {
   const log = readFileSync(join(fixtures, unknownVoters), "utf8").replace(/.*(?:Notification|New election).*\n/g, "");
@@ -72,7 +71,7 @@ test("the short text does not point to diagnose if there is a leader", async () 
   expect(text).not.toContain("diagnose");
 });
 
-test.each([
+sampleEach([
   [[], "Why there is no leader"],
   [["--full"], "Why there is no leader"],
 ])("a heading of explain %j denies a leader only if the headline does", async (options, denial) => {

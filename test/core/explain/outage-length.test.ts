@@ -1,11 +1,12 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run, runIn } from "../../cli/fake-io.ts";
 import { root } from "../../support/manual.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 const printJson = async (args: readonly string[], stdin = "") =>
   JSON.parse((await run([...args, "--json"], stdin ? { stdin } : {})).out);
 
-test.each([
+sampleEach([
   ["--fail 3", "for 207 ms", 207, null],
   ["--pause 3", "for 10,207 ms", 10_207, null],
   ["--fail 2,3 --restart 3", "until S3 came back, and for 208 ms after that", 208, 2],
@@ -22,7 +23,7 @@ test.each([
   expect(await printJson(["explain", "-"], trace)).toMatchObject(expected);
 });
 
-test("the JSON has no length if the trace cannot show it", async () => {
+slowTest("the JSON has no length if the trace cannot show it", async () => {
   const lines = (await run(["simulate", "five-server-restart", "--json"])).out.split("\n");
   const explanations = [
     await printJson(["explain", "-"], `${lines.slice(0, 30).join("\n")}\n`),

@@ -5,7 +5,7 @@ import { gunzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { type Logs, logsOf, recorded, textOf } from "../../real-ensembles/replay/support/trace-logs.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { createRandom } from "../referee/scenarios.ts";
 
 const oneLog = (recording: string, sid: number) => ({ "zookeeper.log": textOf(recording, `zookeeper-${sid}.log`) });
@@ -41,7 +41,7 @@ test("--full does not count servers that start later as up", async () => {
   expect(text).not.toMatch(/(is|are) up/);
 });
 
-test("the winner is the best of the servers that were up only if the logs show who was up", async () => {
+slowTest("the winner is the best of the servers that were up only if the logs show who was up", async () => {
   const files = oneLog("cold-start-sequential", 1);
   expect(await explain(files)).toContain("Among the servers that voted for S3");
   expect(JSON.parse(await explain(files, "--json")).answer.field.mayBeUp).toEqual([4, 5]);
@@ -81,7 +81,7 @@ describe("an election before a change of members", () => {
     expect(text).not.toMatch(/observ|do not come from a quorum/i);
   });
 
-  test.each([
+  sampleEach([
     ["replaced", "S3 joins leader S4, because S2 and S4 report that S4 is the leader."],
     ["shrunk", "S3 joins leader S2, because S1 and S2 report that S2 is the leader."],
   ])("does not doubt a join by a list that the log of %s shows only at the next election", async (name, join) => {
@@ -89,7 +89,7 @@ describe("an election before a change of members", () => {
     expect(text).toContain(`${join} The reports come from a quorum`);
   });
 
-  test("omits a repeated vote, but not a return to an earlier one", async () => {
+  slowTest("omits a repeated vote, but not a return to an earlier one", async () => {
     const text = await explainAll(packedLog("special-logs/shrunk/zk3.log.gz"));
     expect(text).toContain("S2 votes for S3 (zxid 4:7). S2 votes for itself (zxid 4:7). S2 votes for S3 (zxid 4:7).");
     expect(text).not.toContain("S1 votes for itself (zxid 4:7). S1 votes for itself");

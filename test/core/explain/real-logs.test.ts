@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../../cli/fake-io.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../real-ensembles/diagnose/support/log-builder.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
 
@@ -26,7 +26,7 @@ async function renderTrace(trace: string, language = "en", command = "explain"):
 describe("if the new leader's log is missing", async () => {
   const trace = await traceOf("leader-crash", [1, 2, 3, 4]);
 
-  test("the explanation still gives the same votes and reasons", async () => {
+  slowTest("the explanation still gives the same votes and reasons", async () => {
     const whole = await renderTrace(await traceOf("leader-crash", []));
     const part = await renderTrace(trace);
     const answer = /S5 leads: S1, S2, S4 and S5 vote for it[^.]*\./.exec(whole)?.[0] ?? "(no answer found)";
@@ -37,7 +37,7 @@ describe("if the new leader's log is missing", async () => {
   });
 });
 
-test("a server that is elected in the trace is not described as the initial leader", async () => {
+slowTest("a server that is elected in the trace is not described as the initial leader", async () => {
   expect(await renderTrace(await traceOf("id-not-in-list", []))).toContain("S3 leads: S2 and S3 vote for it.");
   const trace = await traceOf("leader-port-blocked", [], "--election", "2");
   expect(await renderTrace(trace)).not.toContain("no new leader was elected");
@@ -53,7 +53,7 @@ test("overlapping elections are described in chronological order, and an epoch o
   expect(text.indexOf("does not get a quorum of followers")).toBeGreaterThan(gaveUp);
 });
 
-test.each([
+sampleEach([
   ["en", "The same election repeats 5 times, until 2026-11-22 17:14:59,932."],
   ["zh-CN", "同样的经过又重复了5次，直到2026-11-2217:14:59,932。"],
   ["zh-TW", "同樣的經過又重複了5次，直到2026-11-2217:14:59,932。"],
@@ -61,7 +61,7 @@ test.each([
   expect(await renderTrace(await traceOf("wiped-majority", []), language)).toContain(words);
 });
 
-test.each([
+sampleEach([
   ["en", "S4 is elected, although the trace shows no quorum for it"],
   ["zh-CN", "但trace中看不出它得票过半"],
   ["zh-TW", "但trace中看不出它得票過半"],
@@ -128,7 +128,7 @@ describe("a log without votes shows its server's state, and describes no server 
   const unreachable = `${line("Exception when following the leader")}${cause}`;
 
   const nothing = "These logs contain no votes, and they do not show which server leads at the end.";
-  test.each([
+  sampleEach([
     ["cannot connect to its leader", unreachable, nothing],
     ["loses its quorum of followers", line("Shutdown called. For the reason Not sufficient followers synced"), nothing],
     ["is LOOKING", line("LOOKING"), nothing],
@@ -192,7 +192,7 @@ describe("a majority that agrees but has not decided", () => {
       ...later,
     );
 
-  test.each([
+  sampleEach([
     [
       "waits for a better vote",
       log([0.3, "Notification time out: 400"]),
@@ -329,7 +329,7 @@ describe("the election table of real logs", () => {
     expect(await printRows(trace)).not.toContainEqual(expect.stringMatching(/^ +last zxid /));
   });
 
-  test("says which servers got the start of an epoch as their zxid from a snapshot", async () => {
+  slowTest("says which servers got the start of an epoch as their zxid from a snapshot", async () => {
     // Both logs have the line "Getting a snapshot from leader 0x200000000".
     const rows = await printRows(await traceOf("upgrade-3.4.5-to-3.5.9", [], "--all"));
     expect(rows.join(" ")).toContain("S1 and S3 got zxid 2:0 from a snapshot when they joined S2.");

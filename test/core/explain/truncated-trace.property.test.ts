@@ -46,7 +46,7 @@ describe("the explanation of a truncated trace is true", () => {
     for (const end of findTruncationPoints(lines, time)) checkTruncated(lines.slice(0, end));
   });
 
-  test("if any simulation is cut at any point", property, () => {
+  slowTest("if any simulation is cut at any point", property, () => {
     fc.assert(
       fc.property(runOf(), fc.nat(), ({ cluster }, cut) => {
         const lines = linesOf(cluster);

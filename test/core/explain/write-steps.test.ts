@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { explain, split, underS1, via } from "./write-scenarios.ts";
 
 const withTwoZxidsLeft = [1, 2, 3].map((sid) => ({ sid, zxid: "0x1fffffffc" }));
 
-test.each([
+sampleEach([
   ["goes to the leader", underS1({ write: 2 }), "to the leader, S1. S1 commits them.", "S1提交了这些写入。"],
   ["goes to the majority", underS1(split, via(3)), "1 write to S3. S5 commits it.", "S5提交了这次写入。"],
   [

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { readYaml } from "../../../src/core/formats/yaml.ts";
 import { positionAt } from "../../../src/core/text/line-and-column.ts";
 import { runs } from "../../support/property-runs.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 /** `~` stands for any indentation. */
 const wrapped = `spec:
@@ -26,7 +27,7 @@ const container = {
   image: "zk",
 };
 
-test.each(["compose", "helm"] as const)("%s accepts any indentation inside quotes and brackets", async (dialect) => {
+sampleEach(["compose", "helm"] as const)("%s accepts any indentation inside quotes and brackets", async (dialect) => {
   const indents = fc.array(fc.nat(7), { minLength: 6, maxLength: 6 });
   const law = fc.asyncProperty(indents, fc.constantFrom("\n", "\r\n"), async ([...widths], lineEnd) => {
     const text = wrapped.replaceAll("~", () => " ".repeat(widths.pop() ?? 0)).replaceAll("\n", lineEnd);

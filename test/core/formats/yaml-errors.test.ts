@@ -1,11 +1,11 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 /** Common YAML mistakes, each with its expected error. */
-test.each([
+sampleEach([
   ["servers: 5\nleader 3\n", '2:1: expected a field and its value, such as leader: 3, found "leader 3"'],
   [
     "servers: 5\n// who leads\nleader: 3\n",
@@ -33,7 +33,7 @@ test.each([
 
 const specialCharacters = `{}[],:- \n\t"'#*&!|>%@\`?=;`.split("");
 
-test("no random edit of a scenario produces an error in the parser's jargon", async () => {
+slowTest("no random edit of a scenario produces an error in the parser's jargon", async () => {
   const edit = fc.record({
     text: fc.constantFrom(...builtinScenarios().map(({ text }) => text)),
     at: fc.nat(),

@@ -3,7 +3,7 @@ import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { serializeCluster } from "../../../src/core/scenario/normalize/to-json.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sampleEach, sampleRuns } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { cluster } from "../scenario/arbitrary.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
@@ -66,7 +66,7 @@ test("a server's fields can mark it as the leader or as down", async () => {
 });
 
 const four = "servers:\n- { sid: 1 }\n- { sid: 2 }\n- { sid: 3 }\n- { sid: 4, state: down }\n";
-test.each([
+sampleEach([
   ["leader: 3", "leader: 3\nsteps: [{ fail: [4] }]"],
   ["leader: 3\nsteps: [fail: 3]", "leader: 3\nsteps: [{ fail: [4] }, { fail: [3] }]"],
   ["leader: 3\nfail: 3", "leader: 3\nsteps: [{ fail: [4] }, { fail: [3] }]"],
@@ -200,7 +200,7 @@ test.each([
   }
 });
 
-test("a step that starts all servers gets a note that they start together", async () => {
+slowTest("a step that starts all servers gets a note that they start together", async () => {
   const files = { "a.yaml": "servers: 3\nsteps:\n- start: [1, 2, 3]\n", "b.yaml": "servers: 3\nstart: [S1, S2, S3]\n" };
   const note =
     "zk-elect: note: a single start step starts the servers together; to start them in turn, use one step per server or --start 1,2,3\n";
@@ -270,7 +270,7 @@ function toRandomShorthand(description: object, choose: (count: number) => numbe
   return written(description, "") as object;
 }
 
-test("any cluster reads the same when it is written in shorthand", async () => {
+slowTest("any cluster reads the same when it is written in shorthand", async () => {
   await fc.assert(
     fc.asyncProperty(cluster, fc.infiniteStream(fc.nat(59)), async (any: Cluster, draws) => {
       const description = serializeCluster(any);

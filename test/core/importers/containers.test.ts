@@ -1,6 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 const lines = "server.1=a:2888:3888;2181 server.2=b:2888:3888;2181 server.3=c:2888:3888:observer;2181";
@@ -69,7 +70,7 @@ const deployment = (name: string, id: string, replicas = 1) => {
 };
 const env = [{ name: "ZOO_SERVERS", value: hosts }];
 
-test.each([
+sampleEach([
   [
     "a duplicate id",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }, { ZOO_MY_ID: 2 }),
@@ -109,7 +110,7 @@ test.each([
   expect(await problemsOf(text, "f")).toEqual([problem]);
 });
 
-test.each([
+sampleEach([
   [
     "may run elsewhere",
     compose({ ZOO_MY_ID: 1 }, { ZOO_MY_ID: 2 }),
@@ -148,7 +149,7 @@ const statefulSetWithProbe = (podManagementPolicy: string | undefined, ...comman
   return json({ ...others, spec: { ...spec, podManagementPolicy } });
 };
 
-test.each([
+sampleEach([
   [
     "in order if the probe checks a port or ruok",
     statefulSetWithProbe("OrderedReady", "sh", "-c", "zookeeper-ready 2181"),
@@ -188,7 +189,7 @@ test("a single pod gets no note on the order of the pods", async () => {
   expect(err).not.toContain("podManagementPolicy");
 });
 
-test("flags override the pod start order and the number of pods", async () => {
+slowTest("flags override the pod start order and the number of pods", async () => {
   const files = { "z.json": statefulSetWithProbe("OrderedReady", "true") };
   const first = async (...flags: string[]) =>
     (await run(["simulate", "z.json", ...flags], { files })).out.split("\n")[0];
@@ -232,7 +233,7 @@ test("a deployment file without an ensemble gets a one-line error", async () => 
   ]);
 });
 
-test("any server list in containers gives the same servers as in a zoo.cfg", async () => {
+slowTest("any server list in containers gives the same servers as in a zoo.cfg", async () => {
   const server = fc.record({ sid: fc.integer({ min: 1, max: 255 }), role: fc.constantFrom("", ":observer") });
   const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 6, selector: ({ sid }) => sid });
   const layouts = fc.constantFrom(

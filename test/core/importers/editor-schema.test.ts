@@ -6,7 +6,7 @@ import { findEquivalentRelease, releases } from "../../../src/core/scenario/mode
 import { run } from "../../cli/fake-io.ts";
 import { listFiles } from "../../support/list-files.ts";
 import { codeBlock, listTableExamples, manualPages, readPage, root } from "../../support/manual.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 import { accepts } from "../scenario/json-schema-check.ts";
 
@@ -54,7 +54,7 @@ slowTest("the printed schema accepts every scenario among the fixtures", () => {
   expect(listRejected(scenarios)).toEqual([]);
 });
 
-test("the printed schema accepts exactly the releases that can be simulated", () => {
+slowTest("the printed schema accepts exactly the releases that can be simulated", () => {
   const minors = ["2.9", "3.4", "3.7", "3.8", "3.9", "3.10", "3.11", "4.0"];
   const versions = minors.flatMap((minor) => ["", ".0", ".4", ".6", ".7", ".14"].map((patch) => minor + patch));
   const simulated = versions.filter((version) => releases.some((known) => known === findEquivalentRelease(version)));
@@ -81,7 +81,7 @@ test("the printed schema accepts the examples in errors", async () => {
   expect(listRejected(scenarios)).toEqual([]);
 });
 
-test.each([
+sampleEach([
   ["{ servers: 3, steps: [fail: 3, restart: 3] }", true],
   ["{ servers: [1, 2, 4] }", true],
   ["{ sids: [1, 2, 4], epochs: [1, 1, 2], observers: [4] }", true],

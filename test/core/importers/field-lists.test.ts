@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 const meant = await read("servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 7 }]\nepoch: 1\nfail: 2");
@@ -14,7 +15,7 @@ test.each([
   expect(await read(text)).toEqual(meant);
 });
 
-test.each([
+sampleEach([
   ["sid: 1 2 3\nzxid: 8 ? 9", "sid,zxid\n1,8\n2,?\n3,9"],
   ["sid: 1 2 3\nzxid: ? 8 9", "sid,zxid\n1,?\n2,8\n3,9"],
   ["sid: 1 2 3\nzxid: 8.0 8.0 9.0", "sid,zxid\n1,8\n2,8\n3,9"],
@@ -36,7 +37,7 @@ test("the articles' example as lists elects S2, and keeps its title and expect",
   expect([code, out.split("\n")[0]]).toEqual([1, "Mine: S2 becomes the leader."]);
 });
 
-test.each([
+sampleEach([
   ["zxids: [8, x, 7]", /^f:1:12: zxids\[1\]: expected a zxid/],
   ["zxids: [8, 1.10]", /^f:1:12: zxids\[1\]: expected a zxid/],
   ["servers: 5\nzxids: [8, 8, 7]", /^f:2:8: zxids: 3 values for 5 servers .* - for an unknown zxid$/],
@@ -73,7 +74,7 @@ test("1.000 is still a number where it cannot mean a thousand", async () => {
   expect((await read("servers: 3\nnetwork: { loss: 1.000 }")).network.loss).toBe(1);
 });
 
-test.each([
+sampleEach([
   ["servers: 3\ncolour: red", (example: string) => example],
   ["colour: red", (example: string) => example],
   ["servers: [{ sid: 1, colour: red }]", (example: string) => `{"servers": [${example}, {"sid": 2}]}`],
@@ -83,12 +84,12 @@ test.each([
   expect((await run(["simulate", "-"], { stdin: toScenario(example) })).code).toBe(0);
 });
 
-test("a table with too many servers in its columns is refused", async () => {
+slowTest("a table with too many servers in its columns is refused", async () => {
   const sids = Array.from({ length: 2001 }, (_, at) => at + 1);
   expect(await problemsOf(`sid,${sids}\nzxid,${sids}\n`, "f")).toEqual([expect.stringContaining("too many servers")]);
 });
 
-test("a table with too many servers is refused without reading its other rows", async () => {
+slowTest("a table with too many servers is refused without reading its other rows", async () => {
   const rows = Array.from({ length: 2001 }, (_, at) => `${at + 1},8\n`).join("");
   expect(await problemsOf(`sid,zxid\n${rows}x,y\n`, "f")).toEqual([
     "f:1:1: the table has too many servers; expected at most 2000",

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 
 type Names = readonly [string, string, string];
 
@@ -43,28 +43,29 @@ async function outputOf(text: string, line: string, command = "simulate") {
 }
 
 describe("a name means its server", () => {
-  test.each(
-    withEachNameSet({ ...tables, ...documents, "a zoo.cfg": config }),
-  )("in flags, for $format with $names", async ({ text, names }) => {
-    const flags = ([a, b, c]: Names) => [
-      `--leader ${c} --fail ${c} --restart ${c} --partition ${a},${b}/${c}`,
-      `--start ${c}+${a},${b} --observers ${b} --messages --server ${a}`,
-    ];
-    for (const [at, line] of flags(names).entries()) {
-      expect(await outputOf(text, line)).toBe(await outputOf(text, flags(["1", "2", "3"])[at] ?? ""));
-    }
-    for (const ask of [(name: string) => `--why-not ${name}`, (name: string) => `--what-if ${name}.zxid=9`]) {
-      expect(await outputOf(text, ask(names[0]), "explain")).toBe(await outputOf(text, ask("1"), "explain"));
-    }
-  });
+  sampleEach(withEachNameSet({ ...tables, ...documents, "a zoo.cfg": config }))(
+    "in flags, for $format with $names",
+    async ({ text, names }) => {
+      const flags = ([a, b, c]: Names) => [
+        `--leader ${c} --fail ${c} --restart ${c} --partition ${a},${b}/${c}`,
+        `--start ${c}+${a},${b} --observers ${b} --messages --server ${a}`,
+      ];
+      for (const [at, line] of flags(names).entries()) {
+        expect(await outputOf(text, line)).toBe(await outputOf(text, flags(["1", "2", "3"])[at] ?? ""));
+      }
+      for (const ask of [(name: string) => `--why-not ${name}`, (name: string) => `--what-if ${name}.zxid=9`]) {
+        expect(await outputOf(text, ask(names[0]), "explain")).toBe(await outputOf(text, ask("1"), "explain"));
+      }
+    },
+  );
 
-  test.each(withEachNameSet(documents))("in fields and steps, for $format with $names", async ({ text, names }) => {
+  sampleEach(withEachNameSet(documents))("in fields and steps, for $format with $names", async ({ text, names }) => {
     const fields = ([a, b, c]: Names) =>
       `${text}title: ${names[0]}\nleader: ${c}\nsteps:\n- fail ${c}\n- restart: [${c}]\n- partition: [[${a}, ${b}], [${c}]]\nexpect: {leader: ${b}}\n`;
     expect(await outputOf(fields(names), "--json")).toBe(await outputOf(fields(["1", "2", "3"]), "--json"));
   });
 
-  test.each(withEachNameSet(tables))("in sentences, for $format with $names", async ({ text, names: [a, , c] }) => {
+  sampleEach(withEachNameSet(tables))("in sentences, for $format with $names", async ({ text, names: [a, , c] }) => {
     const expected = await outputOf(text, "--leader 3 --fail 1");
     expect(await outputOf(`${text}\n${c} is the leader. ${a} crashes.\n`, "")).toBe(expected);
     expect(await outputOf(`${text}\n${c}是领导者，${a}宕机。\n`, "")).toBe(expected);
@@ -73,7 +74,7 @@ describe("a name means its server", () => {
   const service = (name: string, sid: number) =>
     `  ${name}:\n    image: zookeeper\n    environment:\n      ZOO_MY_ID: ${sid}\n      ZOO_SERVERS: ${config(["zk-0", "zk-1", "zk-2"]).replace(name, "0.0.0.0").replaceAll("\n", ";2181 ")}`;
 
-  test.each([
+  sampleEach([
     "zk-0 myid=1 zxid=8\nzk-1 myid=2 zxid=8\nzk-2 myid=3 zxid=8\n",
     config(["zk-0.zk.svc", "zk-1.zk.svc", "zk-2.zk.svc"]),
     `services:\n${lines(["zk-0", "zk-1", "zk-2"], service)}`,

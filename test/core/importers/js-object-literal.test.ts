@@ -1,14 +1,14 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { serializeCluster } from "../../../src/core/scenario/normalize/to-json.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { cluster } from "../scenario/arbitrary.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 const plain = "servers: 5\nleader: 3\nsteps: [{ fail: [3, 5] }]\ntitle: a // b\n";
 
 /** Each case is the same scenario, copied from a different editor or programming language. */
-test.each([
+sampleEach([
   [
     "JSON5",
     "// ours\n{\n  servers: 5, /* all */\n  leader: 3,\n  steps: [{ fail: [3, 5] },], // two\n  title: 'a // b',\n}\n",

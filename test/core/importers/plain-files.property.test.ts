@@ -97,7 +97,7 @@ describe("YAML that looks like a list of servers", () => {
     ]);
   });
 
-  test.each([
+  sampleEach([
     `${nodes}# S2 is the leader\n`,
     `${nodes}Leader: S2\n`,
     "nodes:\n- S1: (1, 8)\n- S2: (2, 9) leader\n- S3: (3, 7)\n",

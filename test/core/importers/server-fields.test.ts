@@ -4,6 +4,7 @@ import { maxSid } from "../../../src/core/scenario/model/limits.ts";
 import { clusterJsonSchema } from "../../../src/core/scenario/schema/json-schema.ts";
 import { checkShape } from "../../../src/core/scenario/schema/validate-against-schema.ts";
 import { protocolExtensions } from "../../../src/wiring/protocols/registry.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 interface Schema {
@@ -79,7 +80,7 @@ test("the search of the schema finds nested fields, and those of other protocols
   );
 });
 
-test.each(places)("$path accepts server names, and a list accepts a range", async ({ isList, fill }) => {
+sampleEach(places)("$path accepts server names, and a list accepts a range", async ({ isList, fill }) => {
   const plain = await validate(fill(isList ? [1, 2] : 2));
   expect(plain.findings).toEqual([]);
   const lists = [["S1", "S2"], ["zk1", "zk2"], ["1", "2"], ["1-2"], "1-2", "S1-S2"];

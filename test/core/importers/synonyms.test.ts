@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 const meant = await read("title: Lab\nzxids: [6, 7, 5]\nleader: 2\nfail: [2]");
@@ -31,7 +32,7 @@ test.each(["leader", "down"])("a server that is %s and has no sid gets only that
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("servers[1].sid: no value")]);
 });
 
-test.each([
+sampleEach([
   ["sid,zxid,选举轮次\n1,4,2\n2,6,1\n3,5,1\n", true],
   ["servers: [{ sid: 1, logicalClock: 2 }, { sid: 2, logicalClock: 1 }]", true],
   ["sid,zxid,选举轮次\n1,4,2\n2,6,2\n3,5,2\n", false],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { isQuickTier } from "../../support/tiers.ts";
+import { isQuickTier, sampleEach } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 const expected = '1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found';
@@ -76,7 +76,7 @@ describe("one error per mistake", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "Server 1 does not crash.", "3 --leader 2"],
   [
     "5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?",

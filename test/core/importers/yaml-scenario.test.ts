@@ -37,7 +37,7 @@ describe("a note at the top level", () => {
 });
 
 describe("servers under their names", () => {
-  test.each([
+  sampleEach([
     "servers:\n  zk1: {sid: 1, zxid: 8}\n  zk2: {sid: 2, zxid: 9}\n  zk3: {sid: 3, zxid: 8}\n",
     "servers:\n  zk1: {myid: 1, zxid: 8}\n  zk2: {sid: 2, zxid: 9}\n  zk3: {zxid: 8}\n",
     "servers:\n  - zk1: {sid: 1, zxid: 8}\n  - zk2: {sid: 2, zxid: 9}\n  - zk3: {sid: 3, zxid: 8}\n",

@@ -2,6 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseServerRole } from "../../../src/core/formats/containers/server-line.ts";
 import { readProperties } from "../../../src/core/formats/java-properties.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
 const config = `# The number of milliseconds of each tick
@@ -163,7 +164,7 @@ test("misspelt keys that ZooKeeper would ignore are reported", async () => {
   ]);
 });
 
-test("server lines give the same sids and roles in any order and layout", async () => {
+slowTest("server lines give the same sids and roles in any order and layout", async () => {
   const server = fc.record({
     sid: fc.nat(300),
     host: fc.constantFrom("zoo", "10.0.0.1", "[2001:db8::1]", "zk-0.zk.default.svc"),

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
 // A character from the wrong script is easy to overlook. This test defines simplified Chinese as the characters in GB
@@ -9,7 +10,7 @@ const scripts = [
   ["zh-TW", "big5", [0xa4, 0xf9]],
 ] as const;
 
-test.each(scripts)("the messages in %s use only that script's characters", (language, encoding, [first, last]) => {
+sampleEach(scripts)("the messages in %s use only that script's characters", (language, encoding, [first, last]) => {
   const known = charactersOf(encoding, first, last);
   expect(chineseTexts.length).toBeGreaterThan(1);
   for (const { file, [language]: text } of chineseTexts) {

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { chineseTexts } from "./chinese-messages.ts";
 
 const golden = join(import.meta.dirname, "../../../fixtures/golden");
@@ -113,7 +114,7 @@ const cases: [about: string, scenario: string[], en: string, zhCN: string, zhTW:
   ],
 ];
 
-test.each(cases)("every language has the expected sentence for %s", async (_, scenario, ...expected) => {
+sampleEach(cases)("every language has the expected sentence for %s", async (_, scenario, ...expected) => {
   for (const [at, lang] of ["en", "zh-CN", "zh-TW"].entries()) {
     const { out } = await run(["explain", "my.yaml", "--full", "--lang", lang, "--no-color"], {
       files: { "my.yaml": scenario.join("\n") },

@@ -6,7 +6,7 @@ import type { ElectionTableCell } from "../../../src/core/render/election-table/
 import { run } from "../../cli/fake-io.ts";
 import { recorded, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
 import { property } from "../../support/property-runs.ts";
-import { sample, sampleRuns } from "../../support/tiers.ts";
+import { sample, sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { type ElectionTableClaims, findFalseElectionTableClaims, type RawTrace } from "./check-election-table.ts";
@@ -14,7 +14,7 @@ import { claimsOf, findElectionTableFaults, toTrace } from "./election-table.ts"
 import { listShortenedVersions, seeds, simulateScenario } from "./runs.ts";
 import { randomDiskScenario, randomScenario } from "./scenarios.ts";
 
-test.each([
+sampleEach([
   ["a random run", randomScenario],
   ["a random run with empty, wiped and diverged disks", randomDiskScenario],
 ])("the election table of %s matches its trace", async (_, drawScenario) => {
@@ -27,7 +27,7 @@ test.each([
   expect(faults.slice(0, 20)).toEqual([]);
 });
 
-test.each([
+sampleEach([
   ["a server joins at once after a partition", 887],
   ["a server that is still LOOKING is in an older election", 1067],
   ["the winner was LOOKING in an earlier election when a better vote was cast", 638],
@@ -36,14 +36,18 @@ test.each([
   expect(findElectionTableFaults(await simulateScenario(randomScenario(seed)))).toEqual([]);
 });
 
-test("the election table matches the trace with weights, groups, wiped disks and interrupted steps", property, () => {
-  fc.assert(
-    fc.property(runOf(), ({ cluster }) => {
-      expect(findElectionTableFaults(linesOf(cluster))).toEqual([]);
-    }),
-    { ...sampleRuns(100), seed: 1, endOnFailure: true },
-  );
-});
+slowTest(
+  "the election table matches the trace with weights, groups, wiped disks and interrupted steps",
+  property,
+  () => {
+    fc.assert(
+      fc.property(runOf(), ({ cluster }) => {
+        expect(findElectionTableFaults(linesOf(cluster))).toEqual([]);
+      }),
+      { ...sampleRuns(100), seed: 1, endOnFailure: true },
+    );
+  },
+);
 
 test.each(
   sample(recorded, 1),
@@ -124,7 +128,7 @@ describe("the referee detects a fault injected into a correct election table", a
     ],
   ];
 
-  test.each(faults)("%s", (_, trace, corrupt, fault) => {
+  sampleEach(faults)("%s", (_, trace, corrupt, fault) => {
     const claims = claimsOf(trace);
     expect(findFalseElectionTableClaims(trace, claims)).toEqual([]);
     expect(findFalseElectionTableClaims(trace, corrupt(claims)).join("\n")).toMatch(fault);

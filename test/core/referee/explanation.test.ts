@@ -20,26 +20,38 @@ function findFaults(name: string, lines: readonly TraceLine[]): string[] {
   return faults.map((fault) => `${name}: ${fault}`);
 }
 
-test("the explanations and captions of random runs are true", async () => {
-  const faults: string[] = [];
-  for (const seed of sample(seeds))
-    faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomScenario(seed))));
-  expect(faults).toEqual([]);
-}, 0);
+slowTest(
+  "the explanations and captions of random runs are true",
+  async () => {
+    const faults: string[] = [];
+    for (const seed of sample(seeds))
+      faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomScenario(seed))));
+    expect(faults).toEqual([]);
+  },
+  0,
+);
 
-test("the explanations and captions of random runs with empty, wiped and diverged disks are true", async () => {
-  const faults: string[] = [];
-  for (const seed of sample(seeds))
-    faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomDiskScenario(seed))));
-  expect(faults).toEqual([]);
-}, 0);
+slowTest(
+  "the explanations and captions of random runs with empty, wiped and diverged disks are true",
+  async () => {
+    const faults: string[] = [];
+    for (const seed of sample(seeds))
+      faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomDiskScenario(seed))));
+    expect(faults).toEqual([]);
+  },
+  0,
+);
 
-test("the explanations of random runs give the fate of each write, whichever server gets it", async () => {
-  const faults: string[] = [];
-  for (const seed of sample(seeds))
-    faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomWriteScenario(seed))));
-  expect(faults).toEqual([]);
-}, 0);
+slowTest(
+  "the explanations of random runs give the fate of each write, whichever server gets it",
+  async () => {
+    const faults: string[] = [];
+    for (const seed of sample(seeds))
+      faults.push(...findFaults(`seed ${seed}`, await simulateScenario(randomWriteScenario(seed))));
+    expect(faults).toEqual([]);
+  },
+  0,
+);
 
 slowTest("the explanations and captions of the built-in scenarios are true", () => {
   expect(zookeeperScenarios.flatMap(({ name }) => findFaults(name, linesOf(builtin(name) as Cluster)))).toEqual([]);

@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { checkOpening } from "./check-opening.ts";
 import { RawTrace } from "./raw-trace.ts";
 import { seeds, simulateScenario } from "./runs.ts";
@@ -30,7 +30,7 @@ test("the referee rejects an opening that credits the zxid although the epoch de
   expect(checkOpening(opening, raw).join()).toContain("the epoch is named if it ruled a server out");
 });
 
-test("explain opens with the sentences of --brief", async () => {
+slowTest("explain opens with the sentences of --brief", async () => {
   const scenarios = sample(seeds.slice(0, 60), 8).flatMap((seed) => [randomScenario(seed), randomDiskScenario(seed)]);
   for (const scenario of scenarios) {
     const brief = await explain(scenario, "--brief");

@@ -1,11 +1,11 @@
 import { expect, test } from "vitest";
 import { sameVote } from "../../../src/core/trace/cluster/compare-votes.ts";
 import { ownVoteAt } from "../../../src/core/writes/own-votes.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { seeds, simulateScenario, viewOfLines } from "./runs.ts";
 import { randomDiskScenario, randomScenario } from "./scenarios.ts";
 
-test.each([
+sampleEach([
   ["a random run", randomScenario],
   ["a random run with empty, wiped and diverged disks", randomDiskScenario],
 ])("in %s, each server's first vote is known before the server casts it", async (_, drawScenario) => {

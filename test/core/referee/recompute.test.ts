@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sample, sampleEach } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { findUnreadableLines } from "./check-printed-table.ts";
 import { seeds, simulateScenario, viewOfLines } from "./runs.ts";
 import { randomPlainScenario } from "./scenarios.ts";
@@ -15,13 +15,13 @@ async function findFaults(seed: number, flags: readonly string[] = []): Promise<
   return findUnreadableLines(markdown, cluster).map((fault) => `seed ${seed}: ${fault}`);
 }
 
-test("a reader can recompute the table of a random run from its printed text", async () => {
+slowTest("a reader can recompute the table of a random run from its printed text", async () => {
   const faults: string[] = [];
   for (const seed of sample(seeds)) faults.push(...(await findFaults(seed)));
   expect(faults.slice(0, 20)).toEqual([]);
 });
 
-test("a reader can recompute the full table of a random run", async () => {
+slowTest("a reader can recompute the full table of a random run", async () => {
   const faults: string[] = [];
   for (const seed of sample(seeds)) faults.push(...(await findFaults(seed, ["--full"])));
   expect(faults.slice(0, 20)).toEqual([]);
@@ -49,7 +49,7 @@ describe("the reader detects a fault injected into a correct table", () => {
   };
   const ownOldVote = { servers: 4, steps: [{ start: [2, 3, 4] }, { pause: [3] }, { fail: [4] }, { restart: [4] }] };
 
-  test.each([
+  sampleEach([
     ["old", "an old vote that passes for a new one", ownOldVote, "adopted an old vote for", "changed its vote to"],
     ["origin", "no rows of zxids", inTurn, /^.*zxid \|.*\n/gm, ""],
     ["change", "no row of epochs", { ...byEpoch, steps: byEpoch.steps.slice(1) }, "| 1 | 1 | 0 |", "| 1 | 1 | 2 |"],

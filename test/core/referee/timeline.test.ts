@@ -7,7 +7,7 @@ import { mayHaveQuorum } from "../../../src/core/timeline/outcome.ts";
 import { timelineOf } from "../../../src/core/timeline/timeline.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
 import { recorded, traceLogs } from "../../real-ensembles/replay/support/trace-logs.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 import { isSameVote, RawTrace } from "./raw-trace.ts";
 import { listShortenedVersions, seeds, simulateScenario, viewOfLines } from "./runs.ts";
 import { randomScenario } from "./scenarios.ts";
@@ -62,7 +62,7 @@ function findFaults(lines: readonly TraceLine[]): string[] {
   return [...faults.slice(0, 3), ...(isOverlapTrue ? [] : [`overlaps are ${expected}, not ${found}`])];
 }
 
-test("the timeline agrees with the raw events of random runs", async () => {
+slowTest("the timeline agrees with the raw events of random runs", async () => {
   for (const seed of sample(seeds, 10)) {
     const faults = findFaults(await simulateScenario(randomScenario(seed)));
     expect({ seed, faults }).toEqual({ seed, faults: [] });

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { seeds } from "../referee/runs.ts";
 import { print, printRandom } from "../views/election-table/print-table.ts";
 
@@ -14,7 +14,7 @@ function expectCountsInColumn(text: string): void {
   for (const indent of text.match(/^ +(?=S\d: \d)/gm) ?? []) expect(indent.length, text).toBe(votesColumn);
 }
 
-test.each([
+sampleEach([
   "--start 1+5,2+3,4",
   "--leader 5 --partition 1,2/3,4/5 --heal",
   "--leader 5 --fail 3,4,5 --restart 4 --restart 3,5",
@@ -25,7 +25,7 @@ test.each([
   expect(text).not.toMatch(/^ +S\d: \d.*,$/m);
 });
 
-test("at 80 columns, no short label is broken, and no count leaves its column", async () => {
+slowTest("at 80 columns, no short label is broken, and no count leaves its column", async () => {
   for (const seed of someSeeds) {
     const text = await printRandom(seed, "-f table");
     expect(text).not.toMatch(/^ {3}(elected|later|joins? S\d|S\d)( {2}|$)/m);

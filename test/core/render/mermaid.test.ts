@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { widthOf } from "../../../src/core/render/text-width.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function diagram(command: string): Promise<string> {
   const { code, out } = await run(["simulate", ...command.split(" "), "-f", "mermaid"]);
@@ -33,7 +34,7 @@ test("the default election is drawn as its ten votes, and the count is a note on
   expect(text).toMatch(/round 1.*\n(.*->>.*\n){6}.*round 2/);
 });
 
-test.each([
+sampleEach([
   "five-server-cold-start",
   "no-quorum",
   "partition",
@@ -64,7 +65,7 @@ test("a lost vote is drawn as an arrow that ends in a cross", async () => {
   expect(await diagram("--servers 3 --loss 0.5 --seed 1")).toMatch(/^ {2}s\d-xs\d: \(/m);
 });
 
-test.each([
+sampleEach([
   [
     "raft-split-vote",
     ["S4>S3 RequestVote(term 2)", "S3>S4 term 2: voteGranted=true", "S3>S2 term 2: voteGranted=false"],

@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { run as simulated } from "../../../src/library/simulate.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 const names = oneListScenarios.map(({ name }) => name);
@@ -67,7 +67,7 @@ describe.each(["en", "zh-CN"])("a slide in %s", (language) => {
 });
 
 describe.each(["en", "zh-CN"])("a slide with rows of zxids in %s", (language) => {
-  test.each([
+  sampleEach([
     ["--servers 5 --start 1,2,3,4,5 --fail 3", 6],
     ["--servers 3 --leader 3 --write 2 --fail 3 --fail 1 --restart 3", 4],
     ["--servers 5 --leader 5 --write 3 --fail 5 --wipe 5 --restart 5 --fail 4", 5],
@@ -163,14 +163,15 @@ test("long zxids are broken into two lines rather than made too small to read", 
   for (const { attributes } of texts) expect(Number(attributes["font-size"])).toBeGreaterThan(11);
 });
 
-test.each([
-  7, 9, 14, 40,
-])("the picture of %i servers that start one by one includes the step that elects the leader", async (count) => {
-  const sids = Array.from({ length: count }, (_, at) => at + 1);
-  const texts = (await renderSlide(["--servers", String(count), "--start", sids.join()])).map(({ text }) => text);
-  expect(texts).toContain(`S${Math.floor(count / 2) + 1} is elected`);
-  expect(texts.some((text) => text.startsWith(`${count}. S${count} starts`))).toBe(true);
-});
+sampleEach([7, 9, 14, 40])(
+  "the picture of %i servers that start one by one includes the step that elects the leader",
+  async (count) => {
+    const sids = Array.from({ length: count }, (_, at) => at + 1);
+    const texts = (await renderSlide(["--servers", String(count), "--start", sids.join()])).map(({ text }) => text);
+    expect(texts).toContain(`S${Math.floor(count / 2) + 1} is elected`);
+    expect(texts.some((text) => text.startsWith(`${count}. S${count} starts`))).toBe(true);
+  },
+);
 
 describe("the slide of a write that only the old leader has", () => {
   const steps = [{ write: { n: 1, reach: [] } }, { fail: [3] }, { write: 1 }, { restart: [3] }];

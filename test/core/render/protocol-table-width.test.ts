@@ -3,7 +3,7 @@
  */
 
 import { Chalk } from "chalk";
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import type { Language } from "../../../src/core/messages/languages.ts";
 import type { TableMessages } from "../../../src/core/messages/translations.ts";
@@ -31,7 +31,7 @@ import {
 import { protocols } from "../../../src/wiring/protocols/registry.ts";
 import { row } from "../../other-systems/compare/rows.ts";
 import { property } from "../../support/property-runs.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { oneListScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 const languages: readonly Language[] = ["en", "zh-CN", "zh-TW"];
@@ -65,7 +65,7 @@ describe.each(Object.keys(protocols))("tables of %s are no wider than a terminal
   });
 });
 
-test.each(languages)("the tables of a comparison are no wider than a terminal, in %s", async (language) => {
+sampleEach(languages)("the tables of a comparison are no wider than a terminal, in %s", async (language) => {
   const header = traceHeader(await readScenario(large, "large.yaml"));
   const odd = Array.from({ length: 25 }, (_, at) => 2 * at + 1);
   const many = {

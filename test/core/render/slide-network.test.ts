@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { colours } from "../../../src/core/render/picture/colours.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function slideOf(scenario: string | object, ...flags: string[]): Promise<string> {
   const name = typeof scenario === "string" ? scenario : "s.json";
@@ -14,7 +15,7 @@ const faultsIn = (svg: string) =>
   );
 const laneOf = (svg: string, name: string) => Number(new RegExp(`<text x="([\\d.]+)"[^>]*>${name}<`).exec(svg)?.[1]);
 
-test.each([
+sampleEach([
   ["partition", [], "S2", "S3"],
   ["partition", ["--step", "2"], "S2", "S3"],
   ["raft-stale-leader", [], "S3", "S4"],

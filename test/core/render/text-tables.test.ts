@@ -2,13 +2,13 @@ import { stripVTControlCharacters } from "node:util";
 import stringWidth from "string-width";
 import { describe, expect, test } from "vitest";
 import { widthOf } from "../../../src/core/render/text-width.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { builtinRoundLogs, roundLogFromYaml, textOf } from "./round-fixtures.ts";
 
 const roundLogs = builtinRoundLogs();
 
 describe.each(sample(roundLogs, 5))("the tables of %s", (_, story) => {
-  test.each([
+  sampleEach([
     [80, "en"],
     // zh-TW is not tested, because its characters are as wide as the zh-CN ones that they are converted from.
     [80, "zh-CN"],

@@ -10,7 +10,7 @@ import { RoundLogBuilder } from "../../../src/core/rounds/round-log-builder.ts";
 import type { Header, ServerState, TraceEvent } from "../../../src/core/trace/format/events.ts";
 import { roundLogToCsv } from "../../../src/core/views/message-tables/csv.ts";
 import { renderMessageTables } from "../../../src/core/views/message-tables/render.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import {
   accepts,
   commit,
@@ -325,7 +325,7 @@ test("--server filters the rows but keeps the sentences", () => {
 });
 
 describe.each(sample([["deposed", deposed()] as const, ...builtinRoundLogs()]))("with --phases, %s", (_, story) => {
-  test.each([80, 140])("fits %i columns, in every language", (width) => {
+  sampleEach([80, 140])("fits %i columns, in every language", (width) => {
     for (const language of ["en", "zh-CN", "zh-TW"] as const) {
       const lines = textOf(story, { width, language, selection: phases }).split("\n");
       expect(Math.max(...lines.map(widthOf)), language).toBeLessThanOrEqual(width);

@@ -7,7 +7,7 @@ import { simulate } from "../../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
 import type { TraceEvent, TraceLine, Vote } from "../../../src/core/trace/format/events.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "../trace/helpers.ts";
 
@@ -151,7 +151,7 @@ test("a condensed round log counts a large ensemble's notifications instead of l
   expect(condensed.sections[0]?.rounds[1]?.rows.map(({ heardCount }) => heardCount)).toEqual(new Array(12).fill(11));
 });
 
-test("the round log of any simulation has every step, vote, decision and state", property, () => {
+slowTest("the round log of any simulation has every step, vote, decision and state", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const lines: TraceLine[] = [traceHeader(cluster)];

@@ -5,7 +5,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample, sampleEach, sampleRuns } from "../../support/tiers.ts";
+import { sample, sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 
 const files = {
   "one-up.csv": "sid,zxid,state\n1,9,up\n2,8,down\n3,7,down\n",
@@ -118,7 +118,7 @@ sampleEach([
 });
 
 describe("if step flags replace a scenario's steps", () => {
-  test.each([
+  sampleEach([
     ["simulate five-server-restart --start 3", 0, "simulate five-server-restart --then --start 3"],
     ["explain five-server-restart --restart 3 --brief", 2, "explain five-server-restart --then --restart 3 --brief"],
     [
@@ -142,7 +142,7 @@ describe("a trace takes --then", () => {
   const saved = async (flags: string) => (await command(`simulate --json ${flags}`)).out;
   const onTrace = (trace: string, line: string) => run(line.split(" "), { files: { t: trace } });
 
-  test("its continuation equals all steps in one command", async () => {
+  slowTest("its continuation equals all steps in one command", async () => {
     const scenario = fc.oneof(
       fc.constantFrom(...examples),
       fc.constantFrom(
@@ -173,7 +173,7 @@ describe("a trace takes --then", () => {
     expect([out, err]).toEqual([expect.stringContaining("S2"), ""]);
   });
 
-  test.each([
+  sampleEach([
     ["--protocol raft --servers 3", "simulate"],
     ["--protocol curator --servers 3", "simulate"],
     ["--servers 3", "compare"],
@@ -196,7 +196,7 @@ describe("a trace takes --then", () => {
     else expect({ code, err }).toEqual({ code: 0, err: "" });
   });
 
-  test.each(["simulate", "explain"])("%s gives one error for a trace that it cannot continue", async (name) => {
+  sampleEach(["simulate", "explain"])("%s gives one error for a trace that it cannot continue", async (name) => {
     const trace = await saved("--servers 3");
     const errorsOf = async (text: string, flags: string) =>
       (await onTrace(text, `${name} t ${flags}`)).err.trimEnd().split("\n");

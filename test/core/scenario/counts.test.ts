@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function simulate(flags: string, stdin = "") {
   const { out, err } = await run(["simulate", ...flags.split(" "), "--json"], stdin ? { stdin } : {});
@@ -69,7 +70,7 @@ test.each([
   expect(await simulate(flags)).toMatchObject({ leader });
 });
 
-test.each([
+sampleEach([
   "--servers 4 --observers 4",
   "--servers 3 --observers 3",
   "--servers 5 --observers 4",

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const article = "simulate --servers 5 --zxid 8,8,8,7,7";
 const simulate = (flags: string) => run(`${article} ${flags}`.split(" "));
@@ -46,10 +47,9 @@ test("--fail without a leader says that it works like --down, and how to elect a
   expect((await simulate("--fail 3,5")).err).toMatch(/^[^\n]*--down 3,5[^\n]*--start 1\+2\+3\+4\+5 --fail 3,5\n$/);
 });
 
-test.each([
-  `${article} --leader 3`,
-  `${article} --start 1,2,3,4,5`,
-  "simulate --servers 5 --zxid 8",
-])("%s --fail 3,5 does not suggest --down", async (command) => {
-  expect((await run(`${command} --fail 3,5`.split(" "))).err).not.toContain("--down");
-});
+sampleEach([`${article} --leader 3`, `${article} --start 1,2,3,4,5`, "simulate --servers 5 --zxid 8"])(
+  "%s --fail 3,5 does not suggest --down",
+  async (command) => {
+    expect((await run(`${command} --fail 3,5`.split(" "))).err).not.toContain("--down");
+  },
+);

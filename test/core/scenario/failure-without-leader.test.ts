@@ -4,7 +4,7 @@ import { planLab } from "../../../src/real-ensembles/lab/plan.ts";
 import { applyChange, clusterToYaml, toCluster } from "../../../src/teaching/page/edit-scenario.ts";
 import { clusterToArguments } from "../../../src/wiring/input/to-command-line.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { readPageData } from "../../teaching/page/page-data.ts";
 
 const data = "--servers 5 --zxid 8,8,8,7,7 --epoch 1";
@@ -91,7 +91,7 @@ sampleEach([
   expect([code, out]).toEqual([0, expect.stringMatching(expected)]);
 });
 
-test("simulate -f html keeps the zxids", async () => {
+slowTest("simulate -f html keeps the zxids", async () => {
   const { out } = await command(`simulate ${article} -f html`);
   expect(JSON.stringify(readPageData(out))).toContain("S3 and S5 fail: S2 becomes the leader");
 });
@@ -128,7 +128,7 @@ test.each([
   expect([code, err]).toEqual([2, expect.stringMatching(message)]);
 });
 
-test.each([
+sampleEach([
   { steps: [{ fail: [3, 5] }] },
   { steps: [{ write: 1 }, { fail: [3, 5] }] },
   { down: [5], fail: [3] },
@@ -139,7 +139,7 @@ test.each([
   expect(err).not.toContain("--");
 });
 
-test.each([
+sampleEach([
   { leader: 3, steps: [{ fail: [3, 5] }] },
   { title: "Started on purpose", steps: firstElection },
   { until: "elected", steps: [{ fail: [3, 5] }] },

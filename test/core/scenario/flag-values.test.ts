@@ -10,6 +10,7 @@ import {
   readDescription,
 } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { faultsOf, load, refusal, toFlags } from "./helpers.ts";
 
 test.each<[string, FlagValues]>([
@@ -91,7 +92,7 @@ test.each([
 const steps = "servers: 3\nleader: 3\nsteps: [{ write: 1 }]";
 const listed = "servers: [{ sid: 1 }, { sid: 2 }]\n";
 
-test.each([
+sampleEach([
   ["", "--servers 2000", []],
   ["", "--servers 2001 --zxid 8", ["--servers expected"]],
   ["servers: 1.5", "--zxid 8", ["servers expected"]],

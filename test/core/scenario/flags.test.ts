@@ -7,7 +7,7 @@ import { flagsFromCluster } from "../../../src/core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { planSteps } from "../../../src/core/scenario/plan/plan-steps.ts";
 import { builtin, normalize } from "../../../src/wiring/protocols/parse-scenario.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { failure } from "./helpers.ts";
 
 const start = (text: string): StepFlag => ({ flag: "start", text });
@@ -169,7 +169,7 @@ describe("flags on top of a file", () => {
     expect(network).toEqual({ latency: { min: 2, max: 2 }, loss: 0, seed: 5 });
   });
 
-  test.each<ScenarioFlags>([
+  sampleEach<ScenarioFlags>([
     { servers: "5" },
     { zxid: "1" },
     { epoch: "1" },

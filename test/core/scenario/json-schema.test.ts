@@ -5,6 +5,7 @@ import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.
 import { serializeCluster } from "../../../src/core/scenario/normalize/to-json.ts";
 import { clusterJsonSchema } from "../../../src/core/scenario/schema/json-schema.ts";
 import { protocolExtensions } from "../../../src/wiring/protocols/registry.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { cluster } from "./arbitrary.ts";
 import { problemsOf } from "./helpers.ts";
 import { accepts } from "./json-schema-check.ts";
@@ -34,11 +35,11 @@ describe("the JSON Schema of a scenario", () => {
     );
   });
 
-  test("accepts the built-in scenarios", () => {
+  slowTest("accepts the built-in scenarios", () => {
     for (const { text } of builtinScenarios()) expect(accepts(schema, parse(text))).toBe(true);
   });
 
-  test("accepts every serialized cluster", () => {
+  slowTest("accepts every serialized cluster", () => {
     fc.assert(
       fc.property(cluster, (any) => {
         expect(accepts(schema, JSON.parse(JSON.stringify(serializeCluster(any))))).toBe(true);
@@ -108,10 +109,11 @@ describe("the JSON Schema of a scenario", () => {
     ].map((step) => ({ servers: 3, steps: [step] })),
   ];
 
-  test.each(
-    values.map((value) => [JSON.stringify(value), value]),
-  )("agrees with the scenario reader on %s", async (text, value) => {
-    const problems = await problemsOf(String(text), "c.json");
-    expect(accepts(schema, value)).toBe(problems.length === 0);
-  });
+  sampleEach(values.map((value) => [JSON.stringify(value), value]))(
+    "agrees with the scenario reader on %s",
+    async (text, value) => {
+      const problems = await problemsOf(String(text), "c.json");
+      expect(accepts(schema, value)).toBe(problems.length === 0);
+    },
+  );
 });

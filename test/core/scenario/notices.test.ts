@@ -16,18 +16,20 @@ import {
   readDescription,
 } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { load } from "./helpers.ts";
 
 type Case = [file: string, flags: string, expected?: object];
 
 function testNotice(kind: ScenarioNotice["kind"], cases: readonly Case[]): void {
-  test.each(
-    cases.map(([file, flags, expected]) => [file, flags, expected] as const),
-  )(`${kind}: %j %s gives %o`, async (file, flags, expected) => {
-    const { description, cluster } = await load(file, flags);
-    const notices = findScenarioNotices(description, cluster).filter((notice) => notice.kind === kind);
-    expect(notices).toEqual(expected ? [{ kind, ...expected }] : []);
-  });
+  sampleEach(cases.map(([file, flags, expected]) => [file, flags, expected] as const))(
+    `${kind}: %j %s gives %o`,
+    async (file, flags, expected) => {
+      const { description, cluster } = await load(file, flags);
+      const notices = findScenarioNotices(description, cluster).filter((notice) => notice.kind === kind);
+      expect(notices).toEqual(expected ? [{ kind, ...expected }] : []);
+    },
+  );
 }
 
 const withField = (field: string, ...values: unknown[]) =>

@@ -14,6 +14,7 @@ import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
 import * as program from "../../../src/wiring/protocols/parse-scenario.ts";
 import { protocol } from "../../other-systems/fake-protocol/protocol.ts";
 import { fakeOnlyExtensions } from "../../other-systems/fake-protocol/register.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { failure } from "./helpers.ts";
 import { accepts } from "./json-schema-check.ts";
 
@@ -89,7 +90,7 @@ describe("a protocol that is not built in", () => {
     expect(cluster).toMatchObject({ parts: { fakeProtocol: { quiet: 5 } }, servers: [{}, {}, { sid: 3, zxid: 9n }] });
   });
 
-  test("is in the JSON Schema", async () => {
+  slowTest("is in the JSON Schema", async () => {
     const schema = withoutPresets(await clusterJsonSchema(fakeOnlyExtensions));
     expect(accepts(schema, description)).toBe(true);
     expect(accepts(schema, { ...description, fakeProtocol: { quiet: 0 } })).toBe(false);
@@ -109,7 +110,7 @@ test("servers that a command stops are down for the steps that follow", async ()
   expect(await after({ greet: [2] }, { restart: [2] })).toEqual([expect.stringContaining("steps[1].restart[0]: ")]);
 });
 
-test("without extensions, only zookeeper is valid and there are no command steps", async () => {
+slowTest("without extensions, only zookeeper is valid and there are no command steps", async () => {
   expect(await problems({ servers: 3, protocol: "zookeeper" }, {})).toEqual([]);
   const [raft, command] = await problems({ protocol: "raft", servers: 3, steps: [{ command: { close: [1] } }] }, {});
   expect(raft).toContain('protocol: unknown protocol "raft"; known: zookeeper');

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { afterAll, describe, expect, test } from "vitest";
 import { run, runIn } from "../../cli/fake-io.ts";
 import { disks } from "../../real-ensembles/data-directories/data-files/helpers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 describe("with data directories", () => {
   const root = mkdtempSync(join(tmpdir(), "zk-elect-names-"));
@@ -13,7 +14,7 @@ describe("with data directories", () => {
   const servers = [1, 2, 3].map((sid) => `server.${sid}=host${sid + 6}:2888:3888\n`).join("");
   writeFileSync(join(root, "zoo.cfg"), `tickTime=2000\ninitLimit=10\nsyncLimit=5\ndataDir=/data\n${servers}`);
 
-  test.each([
+  sampleEach([
     ["simulate pods --json --down", "zk-1"],
     ["simulate pods zoo.cfg --json --down", "host8"],
     ["simulate pods --server", "zk-1"],
@@ -33,19 +34,18 @@ describe("with data directories", () => {
 describe("a host that the input does not name", () => {
   const files = { "named.csv": "sid,host\n1,zk1\n2,zk2\n3,zk3\n" };
 
-  test("stands for the sid in its name, and a note says so", async () => {
+  slowTest("stands for the sid in its name, and a note says so", async () => {
     const trace = await run("simulate named.csv --json".split(" "), { files });
     expect((await run("explain --why-not zk-1".split(" "), { stdin: trace.out })).err).toContain("zk-1 = S1");
     expect((await run("simulate --then --start node3".split(" "))).err).toContain("node3 = S3");
   });
 
-  test.each([
-    "named.csv --fail zk1",
-    "--servers zk1,zk2,zk3 --fail zk1",
-    "--servers 3 --fail S1,server2",
-  ])("simulate %s needs no such note", async (flags) => {
-    const { code, err } = await run(`simulate ${flags}`.split(" "), { files });
-    expect(code).toBe(0);
-    expect(err).not.toContain("= S");
-  });
+  sampleEach(["named.csv --fail zk1", "--servers zk1,zk2,zk3 --fail zk1", "--servers 3 --fail S1,server2"])(
+    "simulate %s needs no such note",
+    async (flags) => {
+      const { code, err } = await run(`simulate ${flags}`.split(" "), { files });
+      expect(code).toBe(0);
+      expect(err).not.toContain("= S");
+    },
+  );
 });

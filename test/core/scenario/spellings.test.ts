@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 /** A command and the file that it reads. `@` stands for the value. */
 type Place = readonly [command: string, file?: string];
@@ -127,7 +128,7 @@ function runWith([command, file]: Place, value: string) {
 }
 
 describe.each(Object.entries(kinds))("every spelling of a %s", (_, { places, spellings, refusals, nearMisses }) => {
-  test.each(Object.entries(places))("means the same in: %s", async (name, place) => {
+  sampleEach(Object.entries(places))("means the same in: %s", async (name, place) => {
     for (const [plain, ...others] of spellings) {
       const { out } = await runWith(place, plain);
       for (const spelling of others) {
@@ -163,7 +164,7 @@ test("a partition in a file gets a note if its sids could be sizes", async () =>
   expect((await runWith(["simulate - --fail 1", file], "partition: 3/3")).err).not.toContain("partition");
 });
 
-test.each(["1-8", "1.8", "4294967304"])("rules reads %s as a zxid only after the word zxid", async (text) => {
+sampleEach(["1-8", "1.8", "4294967304"])("rules reads %s as a zxid only after the word zxid", async (text) => {
   expect((await run(["rules", `zxid ${text}`])).out).toBe((await run(["rules", "1:8"])).out);
   expect((await run(["rules", text])).out).not.toContain("0x100000008");
 });

@@ -104,7 +104,7 @@ describe("a server that is described as down stays down until a step starts it",
       .map((state, at) => `- { sid: ${at + 1}, group: 1, weight: ${at === 1 ? 5 : 1}, state: ${state} }\n`)
       .join("")}`;
 
-  test.each([
+  sampleEach([
     ["observers do not fill a quorum", csv("down,down,leader,observer,observer"), "--start 1+2", "restart"],
     [
       "an observer that is down takes none away",
@@ -250,7 +250,7 @@ describe("a start is judged by each server's condition", () => {
     expect(steps.slice(2)).toEqual([{ restart: [1] }, { start: [4] }]);
   });
 
-  test.each([
+  sampleEach([
     [csv("up,up,up,down,down"), "--stop 1 --start 1+4", [{ start: [1, 2, 3] }, { fail: [1] }, { restart: [1] }]],
     [
       csv("up,up,up,down,down"),

@@ -3,6 +3,7 @@ import { hasKind, type TokenKind, tokenize } from "../../../src/core/importers/p
 import { parseStepLine } from "../../../src/core/scenario/flags/step-line.ts";
 import { listStepWords } from "../../../src/core/text/step-words.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { formatSteps, problemsOf, read } from "./helpers.ts";
 
 /** Each step, with what must come before it, and its kind of word in a sentence. */
@@ -91,7 +92,7 @@ const everyStep =
   "--servers 7 --start 1+2,3+4+5+6,7 --write 1 --write 3 --fail 1 --wipe 1 --restart 1 --fail 2,3 --wipe 2,3 " +
   "--restart 2,3 --pause 2 --resume 2 --pause 1,2 --resume 1,2 --partition 1,2/3-7 --heal --fail 1-4,6";
 
-test.each(["en", "zh-CN", "zh-TW"])("in %s, the prompt reads each step as the table prints it", async (language) => {
+sampleEach(["en", "zh-CN", "zh-TW"])("in %s, the prompt reads each step as the table prints it", async (language) => {
   const simulate = (flags: string[], ...more: string[]) => run(["simulate", ...flags, "--lang", language, ...more]);
   const { out } = await simulate(everyStep.split(" "), "--full", "--format", "markdown");
   const labels = [...out.matchAll(/^\| \**(\d+\\?\. .*?)\** \|/gm)].map(([, label = ""]) => label.replaceAll("\\", ""));

@@ -1,6 +1,7 @@
 /** Tests the wording of two notes. `notices.test.ts` tests when a note applies. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function collectNotes(args: string, table?: string): Promise<string> {
   const { err } = await run(["simulate", ...args.split(" ")], {
@@ -18,7 +19,7 @@ test("followers that are ahead of their leader get a note", async () => {
   );
 });
 
-test.each([
+sampleEach([
   ["sid,zxid\n1,8\n2,8\n4,7\n", "--servers 5 --start 1+2+4"],
   ["sid,zxid\n1,123\n3,122\n", "--servers 3 --start 1+3"],
   ["sid,zxid\n2,8\n3,8\n", "--servers 3 --start 2+3"],

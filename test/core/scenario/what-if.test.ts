@@ -13,7 +13,7 @@ import { serializeStep } from "../../../src/core/scenario/normalize/to-json.ts";
 import { parseChanges } from "../../../src/core/scenario/what-if.ts";
 import { applyChanges, builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { cluster as anyCluster } from "./arbitrary.ts";
 import { failure, formatSteps, read } from "./helpers.ts";
 
@@ -154,7 +154,7 @@ test.each([
 
 const afterFailure = "steps: [{ start: [1], failed: [2, 3] }, { start: [4] }]";
 
-test.each([
+sampleEach([
   [afterFailure, "start=4,1", "start 4 failed 2,3; start 1"],
   [afterFailure, "start=1+2,4", "start 1,2 failed 3; fail 2; start 4"],
   [afterFailure, "start=1+2+3", "start 1,2,3; fail 2,3"],
@@ -235,7 +235,7 @@ test("formatting any changes and parsing them again gives the same changes", pro
   );
 });
 
-test("any text or change is either applied or rejected with an InputError", property, async () => {
+slowTest("any text or change is either applied or rejected with an InputError", property, async () => {
   await fc.assert(
     fc.asyncProperty(
       anyCluster,

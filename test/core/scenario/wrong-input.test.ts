@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { problemsOf, read } from "./helpers.ts";
 
 test.each([
@@ -23,7 +23,7 @@ test.each(["constructor", "prototype", "__proto__"])("%s is an unknown field in 
     expect(await problemsOf(text, "f")).toEqual(unknown);
 });
 
-test.each([
+sampleEach([
   ["servers: [1, 2, 9007199254740992]", /^f:1:17: servers\[2\]: expected a server id/],
   ["servers: [zk1, true, zk3]", /^f:1:16: servers\[1\]: expected a server id/],
   ["servers: { 1: 8, 2: 8, foo: 7 }", /servers\.foo: expected a server id/],
@@ -47,7 +47,7 @@ test.each([
 
 const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 
-test.each([
+sampleEach([
   ["at most 99 servers, found 150", "There are 150 servers. Who is elected?"],
   ["at most 99 servers, found 150", "There are 150 servers. S1 (1, 8), S2 (2, 9). Who is elected?"],
   ["at most 99 servers, found 120", `The zxids are ${numbers(120).join(", ")}. Who is elected?`],
@@ -75,7 +75,7 @@ test.each(["它宕机时", "leader宕机后"])("%s is not read as part of the ne
   expect(steps).toEqual([{ action: { kind: "fail", sids: [3] } }]);
 });
 
-test.each([
+sampleEach([
   `${setup}它爆炸时${zxids}，谁当选？`,
   `${setup}网络分区时${zxids}，谁当选？`,
   `${setup}它爆炸时投票为(1,5),(2,4)，谁当选？`,

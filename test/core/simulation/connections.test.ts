@@ -11,6 +11,7 @@ import type { Link } from "../../../src/core/simulation/quorum-network.ts";
 import type { Node } from "../../../src/core/simulation/simulated-server.ts";
 import { startLeading } from "../../../src/core/zab/leader.ts";
 import type { LearnerState } from "../../../src/core/zab/learner.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { disk, LeaderHarness, majority } from "../zab/builders.ts";
 import { runningNode } from "./nodes.ts";
 import { runScenario } from "./run-scenario.ts";
@@ -65,7 +66,7 @@ describe("a write", () => {
   const cut = (from: number, to: number) => ({ cut: [{ from, to }], for: 1 });
   const paused = (sid: number) => ({ pause: [sid], for: 1 });
 
-  test.each<[string, object[], number | undefined, number[]]>([
+  sampleEach<[string, object[], number | undefined, number[]]>([
     ["through a follower reaches its leader", [], 1, [3]],
     ["through the leader is proposed there", [], 3, [3]],
     ["through a paused follower reaches nobody", [paused(1)], 1, []],

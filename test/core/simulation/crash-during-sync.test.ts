@@ -4,6 +4,7 @@
  */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { zxidText } from "../trace/zab-events.ts";
 import { runScenario } from "./run-scenario.ts";
 
@@ -20,7 +21,7 @@ async function describeDiskAfterCrash(release: string, at: string) {
 }
 
 describe("the data on disk after a crash during synchronization", () => {
-  test.each([
+  sampleEach([
     ["3.8.0", "epoch-accepted", "2 1 1:8"],
     ["3.8.0", "epoch-written", "2 2 1:8"],
     ["3.8.0", "acknowledged", "2 2 1:8"],

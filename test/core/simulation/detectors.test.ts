@@ -13,6 +13,7 @@ import { LivelockDetector } from "../../../src/core/simulation/livelock-detector
 import { Links } from "../../../src/core/simulation/network-links.ts";
 import { ReplyLoopDetector } from "../../../src/core/simulation/reply-loop.ts";
 import type { Node } from "../../../src/core/simulation/simulated-server.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { from, vote } from "../election/harness.ts";
 import { runningNode } from "./nodes.ts";
 
@@ -68,7 +69,7 @@ describe("a livelock", () => {
     expect(detect(cycle)).toEqual([3, 600]);
   });
 
-  test.each<[string, Cycle]>([
+  sampleEach<[string, Cycle]>([
     ["one server's elections count faster", { stateAt: s1IsFaster }],
     ["that server is connected only through another", { stateAt: s1IsFaster, connected: (a, b) => a.sid + b.sid > 3 }],
     ["the epochs fall", { stateAt: (n) => ({ logicalClock: 99 - n }) }],

@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { runStep } from "../../../src/core/simulation/simulate.ts";
 import { SimulatedEnsemble } from "../../../src/core/simulation/simulated-ensemble.ts";
 import { run } from "../../cli/fake-io.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { findElectionTableFaults } from "../referee/election-table.ts";
 import { explainLines, findExplanationFaults } from "../referee/explanation.ts";
 import { simulateScenario } from "../referee/runs.ts";
@@ -34,7 +34,7 @@ const watched = {
 };
 
 describe("a server that hears the leader, but cannot reach it", () => {
-  test.each(["simulate", "explain"])("is named in %s as the one that never decides", async (command) => {
+  sampleEach(["simulate", "explain"])("is named in %s as the one that never decides", async (command) => {
     const out = await print(command, oneWay);
     expect(out).toMatch(/^S3 (becomes the leader|leads)/);
     expect(out).toContain("The same votes are sent again forever, about every 60 s, and S2 never decides on a leader.");
@@ -42,14 +42,12 @@ describe("a server that hears the leader, but cannot reach it", () => {
     expect(chinese).toContain("每60秒重发一次，没有尽头，S2始终无法确定Leader。");
   });
 
-  test.each([
-    "simulate",
-    "simulate --messages",
-    "explain",
-    "explain --full",
-  ])("gets its reason in %s", async (command) => {
-    expect(await print(command, oneWay)).toContain("S2 stays LOOKING: it cannot reach the leader, S3.");
-  });
+  sampleEach(["simulate", "simulate --messages", "explain", "explain --full"])(
+    "gets its reason in %s",
+    async (command) => {
+      expect(await print(command, oneWay)).toContain("S2 stays LOOKING: it cannot reach the leader, S3.");
+    },
+  );
 
   test("is still LOOKING a day later", async () => {
     const longer = await runScenario(addStep(oneWay, { wait: 86_400_000 }));
@@ -129,7 +127,7 @@ describe.each([
     expect(trace.length).toBeLessThan(1_000_000);
   });
 
-  test("is described truthfully", async () => {
+  slowTest("is described truthfully", async () => {
     const lines = await simulateScenario(scenario);
     expect([...findElectionTableFaults(lines), ...findExplanationFaults(explainLines(lines))]).toEqual([]);
   });

@@ -8,6 +8,7 @@ import { SimulatedEnsemble } from "../../../src/core/simulation/simulated-ensemb
 import type { Node } from "../../../src/core/simulation/simulated-server.ts";
 import type { StateReason, TraceEvent } from "../../../src/core/trace/format/events.ts";
 import type { LeaderState } from "../../../src/core/zab/leader.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { from, vote } from "../election/harness.ts";
 import { read } from "../scenario/helpers.ts";
 
@@ -154,7 +155,7 @@ describe("a step without progress", () => {
     expect(quietMsOf(ensemble.cluster)).toBe(ms);
   });
 
-  test.each<[object, number]>([
+  sampleEach<[object, number]>([
     [{}, 10 * 1001],
     [{ timing: { ...timing, finalizeWait: 50_000 } }, 10 * 50_001],
     [{ network: { slow: [{ from: 2, latency: 500 }] } }, 10 * 1500],
@@ -208,7 +209,7 @@ describe("a step in which a server abandons its leader every 100 ms", () => {
     expect(await countUntilLivelock({ network: { cut } }, 2)).toBe(count);
   });
 
-  test.each([
+  sampleEach([
     { initLimit: 30, syncLimit: 2 },
     { initLimit: 2, syncLimit: 30 },
   ])("on a random network repeats after twice the longer of %j", async (limits) => {

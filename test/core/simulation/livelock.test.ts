@@ -27,7 +27,7 @@ function choices(events: readonly TraceEvent[], from: number, ms: number): strin
 
 const partial = "servers: 4\nsteps: [{ start: [1, 2, 3, 4] }, { partition: [[1, 2], [2, 3], [4]] }]\n";
 
-test("a livelock is reported after a few cycles, and the expectation decides the exit code", async () => {
+slowTest("a livelock is reported after a few cycles, and the expectation decides the exit code", async () => {
   const inVain = await run(["simulate", "c.yaml"], { files: { "c.yaml": `${partial}expect: { leader: 4 }` } });
   expect(inVain.code).toBe(1);
   expect(inVain.out.replace(/\s+/g, " ")).toContain(

@@ -5,7 +5,7 @@ import type { Cluster, Server, Step } from "../../../src/core/scenario/model/clu
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import type { DecideEvent } from "../../../src/core/trace/format/events.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
 import type { Condition } from "../scenario/arbitrary.ts";
 import { makeStartable, type Run, raiseEpochsToLeader, runOf, verifierOf } from "./arbitrary.ts";
 
@@ -68,7 +68,7 @@ function addRecoverySteps({ cluster, conditions }: Run, up: readonly Server[]): 
   };
 }
 
-test("too few participants for a quorum never decide on a leader", property, () => {
+slowTest("too few participants for a quorum never decide on a leader", property, () => {
   let most = 0;
   fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
@@ -111,7 +111,7 @@ test("servers that are cut off from every quorum never decide on a leader", prop
   );
 });
 
-test("after the last fault, the running servers agree on one leader if they form a quorum", property, () => {
+slowTest("after the last fault, the running servers agree on one leader if they form a quorum", property, () => {
   let elected = 0;
   let tooFew = 0;
   fc.assert(

@@ -7,6 +7,7 @@ import { type ClusterDescription, resolveCluster } from "../../../src/library/sc
 import { simulate } from "../../../src/library/simulate.ts";
 import { builtin, readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { resizeScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 function trace(scenario: ClusterDescription | Cluster | string) {
@@ -19,7 +20,7 @@ function trace(scenario: ClusterDescription | Cluster | string) {
 
 const five = [1, 2, 3, 4, 5];
 
-test.each([
+sampleEach([
   ["grow-badly", "F3 F3 L F3 F3", true],
   ["grow-in-advised-order", "F5 F5 F5 F5 L", false],
   ["grow-one-at-a-time", "F5 F5 F5 F5 L", false],

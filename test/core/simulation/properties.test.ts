@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
 import { stringifySorted } from "../election/step-results.ts";
 import { runOf } from "./arbitrary.ts";
 import { DeliveryCheck } from "./checks/delivery.ts";
@@ -12,7 +12,7 @@ import { OutcomeCheck } from "./checks/outcome.ts";
 import { SafetyCheck } from "./checks/safety.ts";
 import { ServersCheck } from "./checks/servers.ts";
 
-test("notifications arrive unchanged, in order and on time", property, () => {
+slowTest("notifications arrive unchanged, in order and on time", property, () => {
   let settled = 0;
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
@@ -31,7 +31,7 @@ test("notifications arrive unchanged, in order and on time", property, () => {
   expect(settled).toBeGreaterThan(0);
 });
 
-test("every server votes, waits, counts, decides and replies like the Java code", property, () => {
+slowTest("every server votes, waits, counts, decides and replies like the Java code", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new ServersCheck(cluster);
@@ -42,7 +42,7 @@ test("every server votes, waits, counts, decides and replies like the Java code"
   );
 });
 
-test("no election violates the safety properties", property, () => {
+slowTest("no election violates the safety properties", property, () => {
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new SafetyCheck(cluster);

@@ -1,5 +1,6 @@
 /** Tests Zab's timing in the simulation: how long each phase takes, and when servers give up after a fault. */
 import { describe, expect, test } from "vitest";
+import { slowTest } from "../../support/tiers.ts";
 import { zxidText } from "../trace/zab-events.ts";
 import { runScenario, type SimulationRun } from "./run-scenario.ts";
 
@@ -285,7 +286,7 @@ describe("a leader's snapshot with a write that no other server has", () => {
   });
 });
 
-test("a connection keeps packets in order and retransmits those that the network loses", async () => {
+slowTest("a connection keeps packets in order and retransmits those that the network loses", async () => {
   for (let seed = 1; seed <= 20; seed++) {
     const network = { latency: [1, 80], loss: 0.3, seed };
     const reported = await runScenario({

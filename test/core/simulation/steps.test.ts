@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { findLeaderBefore } from "../../../src/core/simulation/simulate.ts";
 import { describeTracedScenario, traceHeader } from "../../../src/core/simulation/trace-header.ts";
 import type { Header } from "../../../src/core/trace/format/events.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { faultsOf, read } from "../scenario/helpers.ts";
 import { runScenario } from "./run-scenario.ts";
 
@@ -187,7 +188,7 @@ describe("the seed", () => {
   const random = { servers: 7, network: { latency: [1, 80], loss: 0.2 } };
   const run = async (seed: number) => (await runScenario({ ...random, network: { ...random.network, seed } })).events;
 
-  test("the same seed gives the same events, and another seed gives different ones", async () => {
+  slowTest("the same seed gives the same events, and another seed gives different ones", async () => {
     expect(await run(4)).toEqual(await run(4));
     expect(await run(5)).not.toEqual(await run(4));
   });

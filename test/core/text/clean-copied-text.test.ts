@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stripPasteArtifacts } from "../../../src/core/text/clean-copied-text.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 
 const mapLines = (text: string, change: (line: string) => string) =>
   text.replace(/\n$/, "").split("\n").map(change).join("\n");
@@ -45,7 +45,7 @@ describe.each(sample(Object.entries(copies)))("text that was copied %s", (_, cop
     expect(copied.out).toBe(plain.out);
   });
 
-  test.each([
+  sampleEach([
     ["one event per line", "ndjson"],
     ["a JSON array", "json"],
   ])("a pasted trace (%s) is read like the original", async (_, format) => {

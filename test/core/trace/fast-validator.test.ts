@@ -10,7 +10,7 @@ import { createFastValidator } from "../../../src/core/trace/read/fast-validator
 import { eventSchemas } from "../../../src/wiring/protocols/event-schemas.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns, slowTest } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { linesOf, read, readTraceError, sampleScenario } from "./helpers.ts";
 
 const vote = '{"leader":2,"zxid":"0x8","peerEpoch":1}';
@@ -135,7 +135,7 @@ test("the fast validator accepts every sample line except the header", () => {
   expect(new Set(samples.map(typeOf))).toEqual(new Set(schemas.keys()));
 });
 
-test("the fast validator agrees with valibot on arbitrarily changed lines", property, () => {
+slowTest("the fast validator agrees with valibot on arbitrarily changed lines", property, () => {
   accepted = 0;
   refused = 0;
   const changes = fc.array(change, { minLength: 1, maxLength: 3 });
@@ -201,7 +201,7 @@ slowTest("a long trace is read like a short one, and its errors are reported", a
 const scenarios = builtinScenarios().filter(({ protocol }) => protocol !== undefined && protocol !== "zookeeper");
 const byProtocol = new Map(scenarios.map(({ name, protocol = "" }) => [protocol, name]));
 
-test.each([...byProtocol])("the fast validator accepts every event in a trace of %s", async (protocol, scenario) => {
+sampleEach([...byProtocol])("the fast validator accepts every event in a trace of %s", async (protocol, scenario) => {
   const known = await eventSchemas(protocol);
   if (!("own" in known)) throw new Error(`no ${protocol}`);
   const own = new Map([...lineSchemas(known.own)].map(([type, schema]) => [type, createFastValidator(schema)]));

@@ -2,6 +2,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { property, runs } from "../../support/property-runs.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { linesOf, ndjson, read, readTraceError, sampleScenario } from "./helpers.ts";
 
 const lines = await linesOf(sampleScenario);
@@ -27,7 +28,7 @@ describe("a trace is read the same way in any layout", () => {
     expect(await read(laidOut)).toEqual(lines);
   });
 
-  test("a trace wrapped at any width is read in chunks of any size", property, async () => {
+  slowTest("a trace wrapped at any width is read in chunks of any size", property, async () => {
     await fc.assert(
       fc.asyncProperty(fc.integer({ min: 2, max: 300 }), fc.integer({ min: 1, max: 9000 }), async (width, size) => {
         const broken = mapLines((line) => line.replace(new RegExp(`.{${width}}(?=.)`, "gu"), "$&\n")).join("\n");

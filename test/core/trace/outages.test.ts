@@ -6,7 +6,7 @@ import { initialServerStates } from "../../../src/core/trace/cluster/servers.ts"
 import type { TraceCluster, TraceEvent } from "../../../src/core/trace/format/events.ts";
 import { OutageTracker } from "../../../src/core/trace/trackers/outages.ts";
 import { property } from "../../support/property-runs.ts";
-import { isQuickTier, sampleRuns } from "../../support/tiers.ts";
+import { isQuickTier, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { runOf } from "../simulation/arbitrary.ts";
 import { linesOf } from "./helpers.ts";
 import { naiveOutages } from "./naive-outages.ts";
@@ -136,7 +136,7 @@ test("follower failures that leave a quorum cause no outage", async () => {
   ).toEqual([]);
 });
 
-test("outages agree with a naive computation, and no write is committed during one", property, () => {
+slowTest("outages agree with a naive computation, and no write is committed during one", property, () => {
   let found = 0;
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {

@@ -6,6 +6,7 @@ import type { AnyEvent, RoleEvent } from "../../../src/core/trace/format/protoco
 import type { Span } from "../../../src/core/trace/leaderships.ts";
 import { TraceView, viewOf, type WholeTrace } from "../../../src/core/trace/trace-view.ts";
 import { simulateProtocol } from "../../../src/library/simulate.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { read } from "../scenario/helpers.ts";
 import { inLogs, members, type Setting, tell } from "./story.ts";
 
@@ -331,24 +332,21 @@ describe("simulated traces", () => {
   const steps = "steps: [{ pause: [3] }, { resume: [3] }, { fail: [1] }, { restart: [1] }]";
   const text = `{ servers: 5, leader: 3, ${steps} }`;
 
-  test.each([
-    "zookeeper",
-    "raft",
-    "elasticsearch",
-    "curator",
-    "znode-race",
-    "kafka-controller",
-  ])("%s: every server's final status matches the result", async (protocol) => {
-    const cluster = await read(text);
-    const events: AnyEvent[] = [];
-    const emit = (event: AnyEvent) => events.push(event);
-    const result = protocol === "zookeeper" ? simulate(cluster, emit) : await simulateProtocol(protocol, cluster, emit);
-    const { servers, steps } = new TraceView({ header: traceHeader(cluster), events, result });
-    expect([...servers.at(events.length)].map(([sid, { state }]) => [sid, state])).toEqual(
-      result.servers.map(({ sid, state }) => [sid, state]),
-    );
-    expect(steps.map(({ step, settled }) => [step?.index, settled !== undefined])).toEqual(
-      [0, 1, 2, 3].map((index) => [index, true]),
-    );
-  });
+  sampleEach(["zookeeper", "raft", "elasticsearch", "curator", "znode-race", "kafka-controller"])(
+    "%s: every server's final status matches the result",
+    async (protocol) => {
+      const cluster = await read(text);
+      const events: AnyEvent[] = [];
+      const emit = (event: AnyEvent) => events.push(event);
+      const result =
+        protocol === "zookeeper" ? simulate(cluster, emit) : await simulateProtocol(protocol, cluster, emit);
+      const { servers, steps } = new TraceView({ header: traceHeader(cluster), events, result });
+      expect([...servers.at(events.length)].map(([sid, { state }]) => [sid, state])).toEqual(
+        result.servers.map(({ sid, state }) => [sid, state]),
+      );
+      expect(steps.map(({ step, settled }) => [step?.index, settled !== undefined])).toEqual(
+        [0, 1, 2, 3].map((index) => [index, true]),
+      );
+    },
+  );
 });

@@ -179,7 +179,7 @@ test("unwanted types are omitted but still validated", async () => {
   }
 });
 
-test("damaged or truncated input gives the same result in chunks of any size", property, async () => {
+slowTest("damaged or truncated input gives the same result in chunks of any size", property, async () => {
   const damage = fc.record({
     at: fc.nat(text.length - 1),
     instead: fc.constantFrom("", "\n", "{", '"', "]", "x", "\uFEFF"),

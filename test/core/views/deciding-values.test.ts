@@ -3,7 +3,7 @@ import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { property, seededBy } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 
 async function print(command: string): Promise<string> {
   return (await run(command.split(" "))).out.replace(/\s+/g, " ");
@@ -15,7 +15,7 @@ const fromSnapshot = "S3 got zxid 2:0 from a snapshot when it joined S5 in step 
 const missesEpoch = "--servers 3 --leader 3 --zxid 4 --fail 3 --fail 2 --restart 3";
 const generalNote = "a late joiner can get it in a snapshot";
 
-test.each([
+sampleEach([
   [
     returns,
     8,
@@ -48,7 +48,7 @@ test.each([
   expect(slide).not.toContain(generalNote);
 });
 
-test("explain tells of a deciding snapshot once, also if only the step of the snapshot is asked for", async () => {
+slowTest("explain tells of a deciding snapshot once, also if only the step of the snapshot is asked for", async () => {
   const snapshot = "S3 got zxid 2:0 from a snapshot";
   expect((await print(`explain ${returns}`)).split(snapshot)).toHaveLength(2);
   expect(await print(`explain ${returns} --step 7`)).toContain(
@@ -56,17 +56,20 @@ test("explain tells of a deciding snapshot once, also if only the step of the sn
   );
 });
 
-test.each(["simulate", "explain"])("in %s, the rule for zxids without a colon follows one with it", async (command) => {
-  const flags = "--servers 3 --zxid 5 --leader 3 --fail 3 --restart 3 --fail 1,3 --restart 3";
-  const text = await print(`${command} ${flags}`);
-  expect(text).toContain("The zxid 1:0 is from epoch 1. A zxid without a colon is from an earlier epoch");
-  expect(text.split("not a write")).toHaveLength(2);
-  expect(await print(`${command} ${returns}`)).not.toContain("is from epoch");
-});
+sampleEach(["simulate", "explain"])(
+  "in %s, the rule for zxids without a colon follows one with it",
+  async (command) => {
+    const flags = "--servers 3 --zxid 5 --leader 3 --fail 3 --restart 3 --fail 1,3 --restart 3";
+    const text = await print(`${command} ${flags}`);
+    expect(text).toContain("The zxid 1:0 is from epoch 1. A zxid without a colon is from an earlier epoch");
+    expect(text.split("not a write")).toHaveLength(2);
+    expect(await print(`${command} ${returns}`)).not.toContain("is from epoch");
+  },
+);
 
 const withWrite = "One write before the failure would have removed the difference.";
 
-test.each([
+sampleEach([
   ["--servers 3 --start 3,2,1 --fail leader", true],
   ["--servers 3 --start 3,2,1 --pause leader", true],
   ["--servers 3 --start 3,2,1 --partition 1,2/3", true],
@@ -85,7 +88,7 @@ test.each([
   );
 });
 
-test("a write is not said to remove the difference if it would miss a voter", async () => {
+slowTest("a write is not said to remove the difference if it would miss a voter", async () => {
   // The link is too slow for S2 to follow S5.
   const network = { slow: [{ between: [2, 5], latency: 60_000 }] };
   const steps = [...[5, 4, 3, 1, 2].map((sid) => ({ start: [sid] })), { fail: [5] }];
@@ -146,7 +149,7 @@ test("output that shows epochs says that a new leader begins one", async () => {
   expect(withoutWinner).toContain("Each new leader begins an epoch.");
 });
 
-test.each([
+sampleEach([
   ["--start 1,2 --write 1 --start 3", "whose zxid was higher at the time of the election?"],
   ["--start 1,2,3", "whose zxid is higher?"],
 ])("a late server's zxid is called higher only while it is: %s", async (steps, question) => {
@@ -254,7 +257,7 @@ const randomFlags = fc
 
 const originPattern = /S\d+ got (?:zxid|epoch) [^.]* in step \d+\./g;
 
-test("an election has a sentence on a value if, and only if, the raw trace bears it out", property, async () => {
+slowTest("an election has a sentence on a value if, and only if, the raw trace bears it out", property, async () => {
   let sentences = 0;
   await fc.assert(
     fc.asyncProperty(randomFlags, async (flags) => {
@@ -297,7 +300,7 @@ const randomSteps = fc
     return { servers: `--servers ${order.length}`, steps: [...starts, ...steps, `--${last} leader`] };
   });
 
-test(
+slowTest(
   "if a write is said to remove the difference, then the run with that write has equal zxids",
   property,
   async () => {

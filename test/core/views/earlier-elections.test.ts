@@ -1,6 +1,7 @@
 /** Tests that sentences about an election stay true when servers fail, return or join after it. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 async function print(command: string): Promise<string> {
   return (await run(command.split(" "))).out.replace(/\s+/g, " ");
@@ -8,7 +9,7 @@ async function print(command: string): Promise<string> {
 
 const inTurn = "--servers 5 --start 1,2,3,4,5";
 
-test.each([
+sampleEach([
   ["--fail 1,2", [1, 2]],
   ["--partition 1,2/3,4,5", [1, 2]],
   ["--pause 1", [1]],
@@ -25,7 +26,7 @@ test("a leader no longer has all votes once a voter has failed", async () => {
   expect(await print("explain --servers 3 --start 1+2+3 --fail 1 --brief")).toContain("it got all three votes");
 });
 
-test.each([
+sampleEach([
   ["five-server-restart", 4, "S4 lost to S2 in round 2:"],
   ["--servers 3 --start 3,2,1", 2, "S2 lost to S3 in round 2 of step 2:"],
   // The table calls these rounds "next round".
@@ -35,7 +36,7 @@ test.each([
   expect(await print(`explain ${flags} --why-not ${sid}`)).toContain(sentence);
 });
 
-test("the note on 1:0 names the snapshot, unless the sentence before it does", async () => {
+slowTest("the note on 1:0 names the snapshot, unless the sentence before it does", async () => {
   expect(await print(`explain ${inTurn} --fail 1,2,3`)).toContain(
     "from a snapshot when it joined S3. The zxid 1:0 is the start of epoch 1, not a write. Its leader holds it in memory. step 5",
   );

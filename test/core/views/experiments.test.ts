@@ -1,6 +1,6 @@
-import { beforeAll, describe, expect, test } from "vitest";
+import { beforeAll, describe, expect } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 async function print(line: string): Promise<string> {
   const { code, out, err } = await run(line.split(" "));
@@ -50,7 +50,7 @@ sampleEach([
 });
 
 describe("--why-not", () => {
-  test.each([
+  sampleEach([
     ["--start 1,2,3,4,5 --fail 3 --why-not 4", "5.down"],
     ["--servers 3 --why-not 1", "1.zxid=1"],
     ["--epoch 1,1,2 --why-not 2", "2.epoch=3"],
@@ -68,12 +68,12 @@ describe("a quiz whose usual questions all come before the failure", () => {
     questions = await questionsOf(quiz);
   });
 
-  test("ends with one more question, about the election after the failure", async () => {
+  slowTest("ends with one more question, about the election after the failure", async () => {
     expect(questions.slice(0, -1)).toEqual(await questionsOf(`${quiz} --questions 6`));
     expect(await print(quiz.replace("--json", "-f markdown"))).toMatch(/^\|.*S3 fails/m);
   });
 
-  test("is passed only with an answer to that question too", async () => {
+  slowTest("is passed only with an answer to that question too", async () => {
     const answers = questions.map(({ answer }) => answer);
     const grade = async (given: unknown[]) => (await run(`${quiz} --answers ${given}`.split(" "))).code;
     expect(await grade(answers)).toBe(0);
@@ -81,7 +81,7 @@ describe("a quiz whose usual questions all come before the failure", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["--fail leader", "Step 2 of 2: S5 fails (zookeeper); S3 fails (raft)"],
   ["--partition leader", "Step 2 of 2: the network cuts off S5 (zookeeper); S3 (raft)"],
   ["--partition leader --lang zh-CN", "第 2/2 步：网络分区，隔离 S5（zookeeper）；S3（raft）"],

@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
-test.each([
+sampleEach([
   ["--partition 4,5 --heal", "side of the network had only 2 of 5"],
   ["--partition 4,5 --heal --full", "side of the network had only 2 of 5"],
   ["--partition 4,5 --heal --lang zh-CN", "当时所在一侧"],

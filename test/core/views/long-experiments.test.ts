@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { createSeededRandom } from "../../../src/core/simulation/seeded-random.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 
 async function print(flags: string, command = "simulate"): Promise<string> {
   const { code, out, err } = await run([command, ...flags.split(" ")]);
@@ -61,7 +61,7 @@ test("a write that is deleted in a hidden step is still reported", async () => {
   expect(text).toMatch(/^S2 deleted the write with zxid 1:2\./m);
 });
 
-test("a step and its first round share a row only if that saves a line", async () => {
+slowTest("a step and its first round share a row only if that saves a line", async () => {
   expect(await print(tutorial)).toMatch(/^ 1\. S1 starts +LOOKING .*\n {3}round 1 +\(1, 0\)/m);
   expect(await print(`${tutorial} --lang zh`)).toMatch(/^ 1\. S1 启动 +LOOKING .*\n {3}第 1 轮交换 +\(1, 0\)/m);
   const wide = await print(
@@ -70,7 +70,7 @@ test("a step and its first round share a row only if that saves a line", async (
   expect(wide).toMatch(/^ 1\. S1 starts, round 1 +\(1, 0\)/m);
 });
 
-test("a note says why a restarted server first adopts a worse vote", async () => {
+slowTest("a note says why a restarted server first adopts a worse vote", async () => {
   const flags = "--servers 3 --stop follower --stop leader --start all";
   expect(unwrap(await print(flags))).toContain(
     "Why not S3 at once? Its vote was still from an older election, so it did not count for S1 until S3 had caught up.",
@@ -98,7 +98,7 @@ test("explain does not count the quorum again if only an observer fails", async 
   expect(await print(`${cluster} --fail 1`, "explain")).toContain("still has a quorum (2 of 3)");
 });
 
-test("a server that catches up in a hidden step gets no note", async () => {
+slowTest("a server that catches up in a hidden step gets no note", async () => {
   const restart = "--stop leader --start all ";
   const flags = `--servers 3 ${restart.repeat(2)}--partition 1 --write 2 --heal ${restart.repeat(7)}--stop leader`;
   const text = await print(flags);

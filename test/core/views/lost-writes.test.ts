@@ -1,6 +1,7 @@
 /** `compare`, `--messages` and `--phases` count the lost writes as the table's headline does. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const textOf = async (line: string) => (await run(line.split(" "))).out.replace(/\s+/g, " ");
 
@@ -11,7 +12,7 @@ const wiped = "--servers 3 --start 1+2+3 --write 3 --fail 1,2,3 --wipe 1,2 --res
 const unacknowledged = "--zxid 1:15,1:7,1:7 --start 2+3,1 --write 1";
 
 describe.each(["compare --protocols zookeeper,raft", "simulate --messages", "simulate --phases"])("%s", (command) => {
-  test.each([
+  sampleEach([
     [doubtful, "8 writes are lost that may have been acknowledged."],
     [`${doubtful} --lang zh-CN`, "丢失了 8 次可能已确认的写入。"],
     [wiped, "3 acknowledged writes are lost."],

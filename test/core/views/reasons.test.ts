@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { run, runIn } from "../../cli/fake-io.ts";
 import { logsFolder } from "../../real-ensembles/logs/support/recordings.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function print(command: string, scenario?: object): Promise<string> {
   const args = command.split(" ");
@@ -34,11 +35,14 @@ test("with groups, the short, the brief and the full explanation name the same v
   expect(await print("explain hierarchical-groups --full")).toMatch(/^S5 leads: S1 to S6 vote/);
 });
 
-test.each([...views, "simulate --phases", "simulate --step 1"])("%s keeps a zxid that was typed as 8", async (view) => {
-  const text = await print(`${view} --servers 3 --leader 3 --zxid 8 --epoch 1 --fail 3`);
-  expect(text).toContain("(2, 8)");
-  expect(text).not.toContain("0:8");
-});
+sampleEach([...views, "simulate --phases", "simulate --step 1"])(
+  "%s keeps a zxid that was typed as 8",
+  async (view) => {
+    const text = await print(`${view} --servers 3 --leader 3 --zxid 8 --epoch 1 --fail 3`);
+    expect(text).toContain("(2, 8)");
+    expect(text).not.toContain("0:8");
+  },
+);
 
 test.each(["simulate", "explain"])("%s keeps a zxid that was typed as 1:8, and defines it", async (view) => {
   const text = await print(`${view} --servers 3 --leader 3 --zxid 1:8 --fail 3`);

@@ -4,6 +4,7 @@ import { explain, table } from "../../../src/library/explain.ts";
 import type { ClusterDescription } from "../../../src/library/scenario.ts";
 import { runScenario } from "../../../src/teaching/page/edit-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { readPageData } from "../../teaching/page/page-data.ts";
 
 const three = [1, 2, 3];
@@ -17,7 +18,7 @@ const shrink = (...more: Record<string, unknown>[]): ClusterDescription => ({
 const oneLine = (text: string) => text.replace(/\s+/g, " ").trim();
 
 describe("the first line", () => {
-  test.each<[string, ClusterDescription | string, string]>([
+  sampleEach<[string, ClusterDescription | string, string]>([
     ["a lost write", "grow-badly", "S2 and S3 both commit writes, and the acknowledged write with zxid 1:4 is lost."],
     [
       "two writes with one zxid",
@@ -71,7 +72,7 @@ test("the explanation names the servers that reply without end", async () => {
   );
 });
 
-test.each(["table", "explain"])("%s prints the same for a stored trace as for its scenario", async (command) => {
+sampleEach(["table", "explain"])("%s prints the same for a stored trace as for its scenario", async (command) => {
   const { out: stdin } = await run(["simulate", "grow-badly", "--json"]);
   const direct = await run([command === "table" ? "simulate" : command, "grow-badly"]);
   expect(await run([command, "-"], { stdin })).toMatchObject({ code: 0, out: direct.out });
@@ -94,7 +95,7 @@ test("a cut trace is not explained, because its end decides what is lost", async
   expect([code, err]).toEqual([2, expect.stringContaining("cut short")]);
 });
 
-test("the slide and the page show the lists and the lost write", async () => {
+slowTest("the slide and the page show the lists and the lost write", async () => {
   for (const format of ["svg", "html"]) {
     const { out } = await run(["simulate", "grow-badly", "--format", format]);
     const shown = format === "html" ? JSON.stringify(readPageData(out)) : out;

@@ -1,6 +1,7 @@
 /** Checks the sentences of election tables and explanations against the trace of the same run. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function runCommand(command: string, flags: string, files: Record<string, string> = {}): Promise<string> {
   const { out } = await run([command, ...flags.split(" ")], { files });
@@ -9,7 +10,7 @@ async function runCommand(command: string, flags: string, files: Record<string, 
 
 const restarted = "--servers 3 --leader 3 --write 5 --fail 3";
 
-test.each([
+sampleEach([
   [
     "a server lacks two writes of a new epoch",
     `${restarted} --write 2 --restart 3`,

@@ -6,7 +6,7 @@ import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/core/trace/
 import { readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../support/property-runs.ts";
-import { sample, sampleRuns } from "../../support/tiers.ts";
+import { sample, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { linesOf } from "../explain/build-trace.ts";
 import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../simulation/arbitrary.ts";
@@ -21,7 +21,7 @@ const explainScenario = async (description: object, ...options: string[]) =>
   explainTrace(linesOf(await readScenario(JSON.stringify(description), "test")), ...options);
 
 describe("the short explanation of any simulation", () => {
-  test("names the final leader, and only servers that voted for it as its voters", property, async () => {
+  slowTest("names the final leader, and only servers that voted for it as its voters", property, async () => {
     const seen = { leaderless: 0, voters: 0 };
     await fc.assert(
       fc.asyncProperty(runOf(), async ({ cluster }) => {

@@ -6,6 +6,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const logs = join(import.meta.dirname, "../../../fixtures/logs");
 
@@ -23,7 +24,7 @@ async function renderRecording(folder: string, ...options: string[]): Promise<st
   return renderTableAndExplanation((await run(["trace", ...names, ...options, "--json"], { files })).out);
 }
 
-test.each([
+sampleEach([
   ["paused-leader", "Leader S3 falls silent: S2 becomes the leader.", "S3 silent: the other servers"],
   [
     "deposed-leader",

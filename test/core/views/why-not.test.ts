@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { plainStyle } from "../../../src/core/render/style.ts";
 import { explain } from "../../../src/wiring/explain.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { scenario } from "../explain/what-if/run.ts";
 
 /** Without the command. */
@@ -16,7 +17,7 @@ async function ask(flags: string): Promise<string> {
 
 const stays = "A leader stays until it fails or loses its majority.";
 
-test.each([
+sampleEach([
   [
     "--servers 3 --leader 3 --fail 3 --fail 2 --why-not 3",
     "S3 is down: it was the leader, but failed in step 1. There is no leader: only 1 of 3 voting servers is up (S1), and 2 are needed. If S3 started now, S1 would win. S3 would have stayed the leader if it had not failed.",
@@ -129,7 +130,7 @@ test.each([
   else expect(text).toMatch(answer);
 });
 
-test.each([
+sampleEach([
   ["--servers 3 --start 1,2,3", "had run without a crash (as in the original run), S2 would still lead"],
   ["--servers 3 --start 1,2,3 --fail 3", "had not failed,"],
   ["--zxid 9,8,10 --fail 3", "had not failed,"],
@@ -160,7 +161,7 @@ test("the answer for a live screen has the change, but no command", async () => 
   expect(text).toMatch(/\nS4 would have won if it had started with zxid 8 instead of 7\.\n$/);
 });
 
-test("the text skips the changes that it would not tell, and the JSON still finds them", async () => {
+slowTest("the text skips the changes that it would not tell, and the JSON still finds them", async () => {
   const countSimulations = async (format: "text" | "json") => {
     let count = 0;
     const { text } = await explain(

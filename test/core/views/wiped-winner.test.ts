@@ -45,7 +45,7 @@ sampleEach(["simulate", "simulate --messages", "explain"])("%s has no note in an
   expect(await print(`${command} --step 3 ${story}`)).not.toContain("--epoch");
 });
 
-test.each([
+sampleEach([
   [story, true],
   ["--servers 3 --leader 2 --fail 1-3 --wipe 3 --start 2+3", true],
   ["--servers 5 --leader 1 --fail 1-5 --wipe 3,4,5 --start 2+3+4+5", true],

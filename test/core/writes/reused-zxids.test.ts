@@ -1,6 +1,7 @@
 /** `--phases` and `compare` sum up the writes, also where empty disks make two leaders use the same zxids. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const textOf = async (line: string) => (await run(line.split(" "))).out.replace(/\s+/g, " ");
 
@@ -21,7 +22,7 @@ test("a leader that has other writes with the same zxids does not keep the propo
   expect(text).toContain("proposed, 3 were committed but are lost");
 });
 
-test.each([
+sampleEach([
   diverged,
   "--zxid 4:3,2:2,0 --start 2+3 --write 1 --start 1 --write 2 --fail 1,2,3 --wipe 3 --restart 1+2",
 ])("compare reports the committed writes that %s loses", async (flags) => {

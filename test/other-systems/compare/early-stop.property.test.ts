@@ -1,7 +1,7 @@
 /** Repeated runs stop as soon as the protocol is idle. Tests that they measure the same values as a complete run. */
 
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import { builtinDescription } from "../../../src/core/importers/builtin-scenarios.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
@@ -11,7 +11,7 @@ import { builtin } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { comparableProtocolNames } from "../../../src/wiring/protocols/registry.ts";
 import { oneListScenarios } from "../../core/scenario/zookeeper-scenarios.ts";
 import { property } from "../../support/property-runs.ts";
-import { isQuickTier, sampleRuns } from "../../support/tiers.ts";
+import { isQuickTier, sampleEach, sampleRuns } from "../../support/tiers.ts";
 
 const scenarios = oneListScenarios.map(({ name }) => name);
 
@@ -39,7 +39,7 @@ function measurementsOf({ run }: ReturnType<ComparedProtocol["run"]>): object {
 
 const latency = fc.constantFrom({ min: 1, max: 1 }, { min: 1, max: 20 }, { min: 5, max: 40 }, { min: 100, max: 160 });
 
-test.each(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
+sampleEach(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
   "stopping a repeated run early does not change the measurements of %s",
   property,
   async (protocol) => {

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { ComparisonDocument } from "../../../src/other-systems/compare/json.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 async function compare(flags: string): Promise<string> {
   const { code, out, err } = await run(["compare", ...flags.split(" ")]);
@@ -11,7 +12,7 @@ async function compare(flags: string): Promise<string> {
 
 const followerFails = "--servers 5 --fail follower --protocols elasticsearch,raft";
 
-test("the first election is not shown as the cost of a follower's failure", async () => {
+slowTest("the first election is not shown as the cost of a follower's failure", async () => {
   for (const flags of [followerFails, `${followerFails} --runs 5`]) {
     expect(await compare(flags)).not.toMatch(/3003|│ no leader|without a leader/);
   }
@@ -52,7 +53,7 @@ test.each(["--servers 5", "--servers 5 --leader 5 --fail 5"])('"no leader" is sh
   expect(await compare(`${flags} --protocols elasticsearch,raft`)).toMatch(/no leader.*3003 ms/);
 });
 
-test("a step that stops the leader of only some protocols is named", async () => {
+slowTest("a step that stops the leader of only some protocols is named", async () => {
   const protocols = "--servers 5 --protocols zookeeper,elasticsearch";
   expect(await compare(`${protocols} --fail 5`)).toContain("Step 2 stops the leader only in zookeeper.");
   expect(await compare(`${protocols} --pause 1`)).toContain("Step 2 stops the leader only in elasticsearch.");
@@ -67,7 +68,7 @@ test("after starts in turn, the text names the session, and the JSON stays as it
   expect(differences.map(({ kind }) => kind)).not.toContain("sessions");
 });
 
-test.each([
+sampleEach([
   ["compare --servers 3 --stop leader --stop follower --protocols raft,curator", 1],
   ["simulate --servers 3 --stop leader --protocol etcd", 1],
   ["simulate stop.yaml --protocol curator", 1],

@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Row } from "../../../src/other-systems/compare/results.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 
 const print = async (command: string, stdin?: string) =>
   (await run(argumentsOf(`zk-elect ${command}`), stdin === undefined ? {} : { stdin })).out;
@@ -41,7 +41,7 @@ test("the command shows the run with two leaders, and not the slowest run", asyn
   expect((await run(argumentsOf(command))).out).toContain("S4 and S5 were LEADING at the same time for 20 s.");
 });
 
-test("the command keeps the protocol, the settings and the roles of the slowest run", async () => {
+slowTest("the command keeps the protocol, the settings and the roles of the slowest run", async () => {
   const flags = "--servers 5 --fail leader --protocols zookeeper,etcd --set raft.preVote=true --runs 8";
   const { sentence, command } = await findReplay(flags);
   const seed = JSON.parse(await print(`compare ${flags} --json`)).rows[1].runs.worstSeeds.withoutServiceMs;

@@ -4,6 +4,7 @@ import type { ServerState, SettledEvent, StepEvent } from "../../../src/core/tra
 import type { OwnEvent, RoleEvent } from "../../../src/core/trace/format/protocol-events.ts";
 import { LeadershipTimes, type MeasuredTimes } from "../../../src/other-systems/compare/leader-time.ts";
 import { runs } from "../../support/property-runs.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 type AnyEvent = OwnEvent | StepEvent | SettledEvent | RoleEvent;
 
@@ -156,7 +157,7 @@ const trace = fc.array(event, { maxLength: 30 }).map((drawn) => {
   return { events, end: now };
 });
 
-test("the times agree with a naive count, millisecond by millisecond", () => {
+slowTest("the times agree with a naive count, millisecond by millisecond", () => {
   fc.assert(
     fc.property(fc.option(sid), trace, fc.nat(5), (leader, { events, end }, more) => {
       const last = events.at(-1)?.type === "settled" ? end : end + more;

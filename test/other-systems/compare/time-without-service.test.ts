@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 interface Row {
   readonly protocol: string;
@@ -17,18 +18,18 @@ async function compareByProtocol(steps: string, ...more: string[]): Promise<Reco
   return Object.fromEntries(rows.map((row) => [row.protocol, row]));
 }
 
-test.each([
-  "[{ fail: [5] }]",
-  "[{ pause: [5] }]",
-  "[{ fail: [5] }, { fail: [4] }]",
-  "[{ fail: [1] }]",
-])("ZooKeeper's time without service matches the figure from simulate: %s", async (steps) => {
-  const { zookeeper } = await compareByProtocol(`leader: 5, steps: ${steps}`, "--protocols", "zookeeper");
-  const files = { "c.yaml": `{ servers: 5, leader: 5, steps: ${steps} }` };
-  const { out } = await run(["simulate", "c.yaml"], { files });
-  const outages = [...out.matchAll(/could not (?:read or )?write for ([\d,]+) ms/g)];
-  expect(zookeeper?.withoutServiceMs).toBe(outages.reduce((sum, [, ms = ""]) => sum + Number(ms.replace(",", "")), 0));
-});
+sampleEach(["[{ fail: [5] }]", "[{ pause: [5] }]", "[{ fail: [5] }, { fail: [4] }]", "[{ fail: [1] }]"])(
+  "ZooKeeper's time without service matches the figure from simulate: %s",
+  async (steps) => {
+    const { zookeeper } = await compareByProtocol(`leader: 5, steps: ${steps}`, "--protocols", "zookeeper");
+    const files = { "c.yaml": `{ servers: 5, leader: 5, steps: ${steps} }` };
+    const { out } = await run(["simulate", "c.yaml"], { files });
+    const outages = [...out.matchAll(/could not (?:read or )?write for ([\d,]+) ms/g)];
+    expect(zookeeper?.withoutServiceMs).toBe(
+      outages.reduce((sum, [, ms = ""]) => sum + Number(ms.replace(",", "")), 0),
+    );
+  },
+);
 
 test("a leader that has lost its majority does not count as serving", async () => {
   const rows = await compareByProtocol("leader: 5, steps: [{ partition: [[4, 5], [1, 2, 3]] }]");

@@ -7,7 +7,7 @@ import { curator } from "../../../src/other-systems/curator/protocol.ts";
 import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
 import { read } from "../../core/scenario/helpers.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
 import {
   findViolations,
   type RawEvent,
@@ -27,7 +27,7 @@ function runWithTrace(cluster: Cluster, options: CuratorOptions) {
 
 const anyRecipe = fc.constantFrom(latch, selector);
 
-test("a watch fires only once, and a znode is deleted when its session ends", property, async () => {
+slowTest("a watch fires only once, and a znode is deleted when its session ends", property, async () => {
   await fc.assert(
     fc.asyncProperty(randomFaultScenario(stepKinds), anyRecipe, async (text, options) => {
       expect(findViolations(runWithTrace(await read(text), options).events)).toEqual([]);
@@ -36,7 +36,7 @@ test("a watch fires only once, and a znode is deleted when its session ends", pr
   );
 });
 
-test("crashes and partitions never cause two simultaneous leaders", property, async () => {
+slowTest("crashes and partitions never cause two simultaneous leaders", property, async () => {
   const unpaused = stepKinds.filter((kind) => kind !== "pause" && kind !== "resume");
   await fc.assert(
     fc.asyncProperty(randomFaultScenario(unpaused), anyRecipe, async (text, options) => {
@@ -70,7 +70,7 @@ test("after a pause longer than the session timeout, two servers lead until the 
   expect(await paused(1000)).toEqual({ most: 1, ledOn: undefined, reason: undefined });
 });
 
-test("after all faults end, the first server in the queue leads", property, async () => {
+slowTest("after all faults end, the first server in the queue leads", property, async () => {
   await fc.assert(
     fc.asyncProperty(randomFaultScenario(stepKinds, true), anyRecipe, async (text, options) => {
       const { events, result } = runWithTrace(await read(text), options);

@@ -12,6 +12,7 @@ import { fullMessagesOf } from "../../../src/other-systems/elasticsearch/transla
 import { eventSchemas } from "../../../src/wiring/protocols/event-schemas.ts";
 import { run as program } from "../../cli/fake-io.ts";
 import { read } from "../../core/scenario/helpers.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { run, simulateScenario } from "./run.ts";
 
 async function simulateFixture(name: string) {
@@ -33,7 +34,7 @@ describe.each(names)("the explanation of %s", (name) => {
     }
   });
 
-  test.each(languages)("is rendered in %s with no missing text", async (language) => {
+  sampleEach(languages)("is rendered in %s with no missing text", async (language) => {
     const { answer, parts, today } = explain(await simulateFixture(name));
     const messages = fullMessagesOf(language);
     const facts = [

@@ -4,7 +4,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { ZenOptions } from "../../../src/other-systems/elasticsearch/options.ts";
 import { resolveProtocolOptions } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
 import { clusters } from "./arbitrary.ts";
 import { findViolations, longestOverlap } from "./invariants.ts";
 import { run, simulateScenario } from "./run.ts";
@@ -35,7 +35,7 @@ describe("under crashes, pauses and partitions", () => {
     );
   });
 
-  test("after all failures end, all nodes follow one master", property, () => {
+  slowTest("after all failures end, all nodes follow one master", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false, mend: true }), (cluster) => {
         const { leader, masters, servers } = resultOf(cluster);
@@ -47,19 +47,23 @@ describe("under crashes, pauses and partitions", () => {
     );
   });
 
-  test("after pauses end, all nodes follow one master, except for an old master without followers", property, () => {
-    fc.assert(
-      fc.property(clusters({ minimum: "majority", pauses: true, mend: true }), (cluster) => {
-        const { leader, servers } = resultOf(cluster);
-        expect(leader).not.toBeNull();
-        const others = servers.filter((server) => server.leader !== leader);
-        expect(others.map(({ sid, state }) => ({ sid, state }))).toEqual(
-          others.map((server) => ({ sid: server.leader, state: "LEADING" })),
-        );
-      }),
-      sampleRuns(250),
-    );
-  });
+  slowTest(
+    "after pauses end, all nodes follow one master, except for an old master without followers",
+    property,
+    () => {
+      fc.assert(
+        fc.property(clusters({ minimum: "majority", pauses: true, mend: true }), (cluster) => {
+          const { leader, servers } = resultOf(cluster);
+          expect(leader).not.toBeNull();
+          const others = servers.filter((server) => server.leader !== leader);
+          expect(others.map(({ sid, state }) => ({ sid, state }))).toEqual(
+            others.map((server) => ({ sid: server.leader, state: "LEADING" })),
+          );
+        }),
+        sampleRuns(250),
+      );
+    },
+  );
 
   test("the same scenario gives the same trace", property, () => {
     fc.assert(

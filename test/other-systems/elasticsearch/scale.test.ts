@@ -3,7 +3,7 @@ import type { Node } from "../../../src/other-systems/elasticsearch/model.ts";
 import { onPingResponse } from "../../../src/other-systems/elasticsearch/pings.ts";
 import { zen } from "../../../src/other-systems/elasticsearch/protocol.ts";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { simulateScenario } from "./run.ts";
 
 test("a node records an answer to its ping without reading the earlier answers", () => {
@@ -40,14 +40,13 @@ slowTest.each([
   ]);
 });
 
-test.each([
-  {},
-  { latency: [1, 9000] },
-  { loss: 0.3 },
-])("an election delivers at least as many pings as minElectionInputs assumes, with network %j", async (network) => {
-  for (const scenario of [{ servers: 7 }, { servers: 8, leader: 8, steps: [{ fail: [8] }] }]) {
-    const { events } = await simulateScenario({ ...scenario, network });
-    const pings = events.filter((event) => event.type === "message" && event.kind.startsWith("ping"));
-    expect(pings.length).toBeGreaterThanOrEqual(zen.minElectionInputs?.(7) ?? Number.NaN);
-  }
-});
+sampleEach([{}, { latency: [1, 9000] }, { loss: 0.3 }])(
+  "an election delivers at least as many pings as minElectionInputs assumes, with network %j",
+  async (network) => {
+    for (const scenario of [{ servers: 7 }, { servers: 8, leader: 8, steps: [{ fail: [8] }] }]) {
+      const { events } = await simulateScenario({ ...scenario, network });
+      const pings = events.filter((event) => event.type === "message" && event.kind.startsWith("ping"));
+      expect(pings.length).toBeGreaterThanOrEqual(zen.minElectionInputs?.(7) ?? Number.NaN);
+    }
+  },
+);

@@ -1,7 +1,7 @@
 /** Tests that the texts about Kafka claim no more than is true. */
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 
 const threeBrokers = "--protocol kafka --servers 3 --leader 1";
 
@@ -31,7 +31,7 @@ test.each(sample(failures))("no stopped broker is said to be live or to take ove
   }
 });
 
-test.each([
+sampleEach([
   ["simulate", "picks S2 as leader, but S2 is not running"],
   ["explain --lang zh", "S2 已不在运行"],
   ["explain --full", "seems live"],
@@ -42,7 +42,7 @@ test.each([
   expect(squeeze(await print(`${command} ${threeBrokers} --fail 1`))).not.toContain(squeeze(doubt));
 });
 
-test.each([
+sampleEach([
   ["simulate", /fail nobody/],
   ["simulate --set kafka-controller.partitions=6", /fail 0 0 0/],
   ["simulate --messages", /S1 → none .*Offline partitions: topic-0/],

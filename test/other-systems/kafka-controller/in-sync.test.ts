@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 /** S1 is the controller. */
 async function trace(replicaLists: number[][], steps: object[]): Promise<Record<string, unknown>[]> {
@@ -25,7 +26,7 @@ describe("a follower behind a cut link", () => {
   const write = { write: 1 };
   const newLeaderEpoch = { fail: [4] };
 
-  test.each([
+  sampleEach([
     ["stays in sync while it has every record", [write, cut], [2, 3, 4]],
     ["is removed at the next write", [cut, write], [2, 4]],
     [

@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Action, Step } from "../../../src/core/scenario/model/cluster.ts";
 import type { KafkaTrace } from "../../../src/other-systems/kafka-controller/facts.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../support/tiers.ts";
 import { findViolations } from "./invariants.ts";
 import { clusterOf, presenter, scenarioStep, traceOf } from "./run.ts";
 
@@ -79,7 +79,7 @@ const randomScenario = fc.record({
   uncleanElection: fc.boolean(),
 });
 
-test(
+slowTest(
   "epochs increase, fenced controllers change nothing, leaders are in sync, and no committed record is lost",
   property,
   () => {

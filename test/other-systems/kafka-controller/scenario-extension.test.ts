@@ -5,6 +5,7 @@ import { InputError } from "../../../src/core/errors/input-error.ts";
 import { kafkaControllerExtension } from "../../../src/other-systems/kafka-controller/options.ts";
 import { readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { clusterOf } from "./run.ts";
 
 const cluster = clusterOf([8, 8, 7], [], 2);
@@ -80,19 +81,22 @@ test("a broker that has shut down can restart, but cannot fail", async () => {
   await expect(readScenario(described({ restart: [3] }), "k.json")).rejects.toThrow("steps[1].restart[0]");
 });
 
-test.each(["constructor", "prototype", "__proto__"])("a move of the partition %s is checked and made", async (name) => {
-  const scenario = (partition: string, moved: string, target: string) =>
-    `servers: 3\nprotocol: kafka-controller\nleader: 1\nkafka-controller: { partitions: [{ name: ${partition}, replicas: [1] }, { name: b, replicas: [1] }] }\nsteps: [{ command: { reassign: { ${moved}: ${target} } } }]`;
-  await expect(readScenario(scenario("a", name, "[2]"), "k.yaml")).rejects.toThrow(`unknown partition "${name}"`);
-  await expect(readScenario(scenario(name, name, "x"), "k.yaml")).rejects.toThrow("expected a list of server ids");
-  const traceOf = async (text: string) =>
-    (await run(["simulate", "k.yaml", "--json"], { files: { "k.yaml": text } })).out;
-  for (const moved of [name, "b"]) {
-    const plain = await traceOf(scenario("aaa", moved === name ? "aaa" : moved, "[2]"));
-    expect(plain).toContain('"reassigned"');
-    expect(await traceOf(scenario(name, moved, "[2]"))).toBe(plain.replaceAll("aaa", name));
-  }
-});
+sampleEach(["constructor", "prototype", "__proto__"])(
+  "a move of the partition %s is checked and made",
+  async (name) => {
+    const scenario = (partition: string, moved: string, target: string) =>
+      `servers: 3\nprotocol: kafka-controller\nleader: 1\nkafka-controller: { partitions: [{ name: ${partition}, replicas: [1] }, { name: b, replicas: [1] }] }\nsteps: [{ command: { reassign: { ${moved}: ${target} } } }]`;
+    await expect(readScenario(scenario("a", name, "[2]"), "k.yaml")).rejects.toThrow(`unknown partition "${name}"`);
+    await expect(readScenario(scenario(name, name, "x"), "k.yaml")).rejects.toThrow("expected a list of server ids");
+    const traceOf = async (text: string) =>
+      (await run(["simulate", "k.yaml", "--json"], { files: { "k.yaml": text } })).out;
+    for (const moved of [name, "b"]) {
+      const plain = await traceOf(scenario("aaa", moved === name ? "aaa" : moved, "[2]"));
+      expect(plain).toContain('"reassigned"');
+      expect(await traceOf(scenario(name, moved, "[2]"))).toBe(plain.replaceAll("aaa", name));
+    }
+  },
+);
 
 test("an in-sync list past the limit is refused with the limit", async () => {
   const partitions = [{ name: "a", replicas: [1], isr: Array.from({ length: 2001 }, (_, at) => at + 1) }];

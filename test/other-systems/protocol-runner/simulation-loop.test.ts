@@ -10,6 +10,7 @@ import { resolveProtocolOptions } from "../../../src/core/scenario/normalize/pro
 import type { OwnEvent, ProtocolResult } from "../../../src/core/trace/format/protocol-events.ts";
 import { createInitialState } from "../../../src/other-systems/protocol-runner/initial-state.ts";
 import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { protocol } from "../fake-protocol/protocol.ts";
 import { fakeOnlyExtensions } from "../fake-protocol/register.ts";
 
@@ -174,7 +175,7 @@ describe("timers", () => {
     expect(formatReceivedInputs(run)).toEqual(["0 1 alone 2", "0 3 alone 2", "30 1 a"]);
   });
 
-  test("a timer's delay is chosen at random from its range, using the seed", async () => {
+  slowTest("a timer's delay is chosen at random from its range, using the seed", async () => {
     const times = new Set<number>();
     for (let seed = 1; seed <= 30; seed++) {
       const steps = [startAll, timerStep(1, "a", [10, 13]), { wait: 40 }];

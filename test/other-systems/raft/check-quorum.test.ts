@@ -9,7 +9,7 @@ import { presenter } from "../../../src/other-systems/raft/index.ts";
 import { protocol } from "../../../src/other-systems/raft/protocol.ts";
 import type { RaftTrace } from "../../../src/other-systems/raft/run.ts";
 import { property } from "../../support/property-runs.ts";
-import { isQuickTier, sampleRuns, slowTest } from "../../support/tiers.ts";
+import { isQuickTier, sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { type Run, randomRun } from "./arbitrary.ts";
 
 function traceOf({ cluster, options }: Run): RaftTrace {
@@ -18,7 +18,7 @@ function traceOf({ cluster, options }: Run): RaftTrace {
   return { header: traceHeader(cluster), events, result };
 }
 
-test("once a run has settled, no server leads without a majority", property, () => {
+slowTest("once a run has settled, no server leads without a majority", property, () => {
   let stepDowns = 0;
   fc.assert(
     fc.property(randomRun(), ({ cluster, options }) => {
@@ -99,7 +99,7 @@ describe.each([
   },
 ])("$what", ({ steps, reasons }) => {
   const scenario = { protocol: "raft", raft: { checkQuorum: true }, servers: 3, leader: 1, steps };
-  test.each(["en", "zh-CN"] as const)("is in every table and explanation in %s", async (language) => {
+  sampleEach(["en", "zh-CN"] as const)("is in every table and explanation in %s", async (language) => {
     const trace = await run(scenario);
     const options = { language, width: 500 };
     for (const full of [false, true]) {
@@ -109,7 +109,7 @@ describe.each([
   });
 });
 
-test("the table shows an isolated leader as a candidate only after it has stepped down", async () => {
+slowTest("the table shows an isolated leader as a candidate only after it has stepped down", async () => {
   for (let seed = 1; seed <= 40; seed++) {
     const steps = [
       {

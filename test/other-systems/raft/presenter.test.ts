@@ -17,7 +17,7 @@ import type { RaftTrace } from "../../../src/other-systems/raft/run.ts";
 import { readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../support/property-runs.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { randomRun } from "./arbitrary.ts";
 
 const languages = ["en", "zh-CN", "zh-TW"] as const;
@@ -87,7 +87,7 @@ describe("the summary reports the outcome of uncommitted writes:", () => {
       ],
     },
   ];
-  test.each([
+  sampleEach([
     ["none, if all writes were committed", [{ write: 1 }, { fail: [3] }], "none"],
     ["lost, if only the failed leader had them", [{ write: { n: 1, reach: [] } }, { fail: [3] }], "lost"],
     ["kept, if every possible winner has them", [{ write: { n: 2, reach: [1] } }, { fail: [3, 4] }], "kept"],

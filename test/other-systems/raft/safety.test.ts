@@ -8,7 +8,7 @@ import { defaultNetwork, defaultTiming } from "../../../src/core/scenario/model/
 import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
 import { protocol } from "../../../src/other-systems/raft/protocol.ts";
 import { property } from "../../support/property-runs.ts";
-import { isQuickTier, sampleRuns } from "../../support/tiers.ts";
+import { isQuickTier, sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { type Run, randomRun } from "./arbitrary.ts";
 import { NaiveRaft, type TraceLine } from "./reference-model.ts";
 
@@ -18,7 +18,7 @@ function simulateRun({ cluster, options }: Run) {
   return { lines, result };
 }
 
-test("each term has at most one leader, logs match, and no committed entry is lost", property, () => {
+slowTest("each term has at most one leader, logs match, and no committed entry is lost", property, () => {
   const seen = { leaders: 0, ballots: 0, commits: 0, discards: 0 };
   fc.assert(
     fc.property(randomRun(), (run) => {
@@ -35,7 +35,7 @@ test("each term has at most one leader, logs match, and no committed entry is lo
   expect(seen.discards).toBeGreaterThan(isQuickTier ? 0 : 20);
 });
 
-test("after all failures end, a leader is elected and commits new writes", property, () => {
+slowTest("after all failures end, a leader is elected and commits new writes", property, () => {
   fc.assert(
     fc.property(randomRun({ calm: true }), (run) => {
       const { result } = simulateRun(run);
@@ -123,7 +123,7 @@ describe("the checker detects a mutated trace:", () => {
       (line) => (line.type === "ballot" && line["granted"] ? { ...line, candidateLogIndex: 1 } : line),
     ],
   ];
-  test.each(mutations)("%s", (_, mutate) => {
+  sampleEach(mutations)("%s", (_, mutate) => {
     const { lines, result } = simulateRun(eventful);
     const check = (told: readonly TraceLine[]) => {
       const naive = new NaiveRaft(eventful.cluster);

@@ -27,7 +27,7 @@ slowTest("watches fire once, znodes end with their sessions, a partition has one
   );
 });
 
-test("losing the leader fires one watch per partition and remaining replica", property, async () => {
+slowTest("losing the leader fires one watch per partition and remaining replica", property, async () => {
   await fc.assert(
     fc.asyncProperty(
       fc.integer({ min: 1, max: 7 }),

@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { widthOf } from "../../../src/core/render/text-width.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 
 const names = builtinScenarios()
   .filter(({ protocol }) => ["kafka-controller", "curator", "znode-race"].includes(protocol))
@@ -58,13 +58,13 @@ test("after a cold start no previous leader is reported, and late servers are no
   expect((await run(["explain", ...args])).out).toMatch(/S2-S5 +joined the cluster when \/controller already existed/);
 });
 
-test("a sentence with a thousand trace lines cites their number instead of listing them", async () => {
+slowTest("a sentence with a thousand trace lines cites their number instead of listing them", async () => {
   const { out } = await run(["explain", "kafka-herd", "--source"]);
   expect(out).toMatch(/\b334 lines from \d+ to \d+/);
   expect(out.split("\n").length).toBeLessThan(80);
 });
 
-test("no selector is named for partitions whose leader is live", async () => {
+slowTest("no selector is named for partitions whose leader is live", async () => {
   const { out } = await run(["explain", "kafka-controller-fails", "--full"]);
   expect(out.replaceAll(/\s+/g, " ")).toContain(
     "orders-1 and orders-3 keep their leader: the leader still has its session, so no election is held.",

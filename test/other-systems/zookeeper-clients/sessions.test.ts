@@ -1,25 +1,25 @@
 import { expect, test } from "vitest";
 import { explain, run, table } from "../../../src/index.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
-test.each([
-  "curator",
-  "znode-race",
-  "kafka-controller",
-])("all sessions of %s expire on the same ticks", async (protocol) => {
-  const phases = new Set<number>();
-  for (const seed of seeds) {
-    const steps = [{ fail: [1, 2], for: 777 }, { fail: [3] }];
-    const { events } = await run({ protocol, servers: 5, leader: 1, steps, network: { seed } });
-    const expiries = events.flatMap((event) =>
-      event.type === "session" && event.change === "expired" ? [event.t % 2000] : [],
-    );
-    expect(expiries).toEqual([expiries[0], expiries[0], expiries[0]]);
-    phases.add(expiries[0] ?? 0);
-  }
-  expect(phases.size).toBeGreaterThan(15);
-});
+sampleEach(["curator", "znode-race", "kafka-controller"])(
+  "all sessions of %s expire on the same ticks",
+  async (protocol) => {
+    const phases = new Set<number>();
+    for (const seed of seeds) {
+      const steps = [{ fail: [1, 2], for: 777 }, { fail: [3] }];
+      const { events } = await run({ protocol, servers: 5, leader: 1, steps, network: { seed } });
+      const expiries = events.flatMap((event) =>
+        event.type === "session" && event.change === "expired" ? [event.t % 2000] : [],
+      );
+      expect(expiries).toEqual([expiries[0], expiries[0], expiries[0]]);
+      phases.add(expiries[0] ?? 0);
+    }
+    expect(phases.size).toBeGreaterThan(15);
+  },
+);
 
 test("a lost ping is sent again, so it does not cost a latch its leadership", async () => {
   for (const seed of seeds) {

@@ -5,6 +5,7 @@ import { RestartableReader, SequentialReader } from "../../../src/real-ensembles
 import type { ByteSource } from "../../../src/real-ensembles/archives/byte-stream.ts";
 import { decompress } from "../../../src/real-ensembles/archives/decompress.ts";
 import { readTarMembers } from "../../../src/real-ensembles/archives/tar-headers.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { tarOf } from "./build-archive.ts";
 
 /** Returns a byte source that counts the bytes read. It reuses one buffer for all chunks, as the file reader does. */
@@ -58,7 +59,7 @@ describe("ranges of a compressed stream", () => {
     expect(await read([0, 3, 9])).toBe(1);
   });
 
-  test("ranges read in any order resume from the nearest earlier position", async () => {
+  slowTest("ranges read in any order resume from the nearest earlier position", async () => {
     expect(await read([5, 0, 6, 1, 7, 2, 8, 3, 9, 4])).toBeLessThan(2);
     await read([9, 8, 7, 6, 5, 4, 3, 2, 1, 0, 9, 0]);
   });

@@ -3,6 +3,7 @@ import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
 import { emptyStartup } from "../../../src/real-ensembles/data-directories/data-files/startup.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { z } from "../../core/trace/zab-events.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { disk, five, observer } from "./disks.ts";
 import { openEnsemble } from "./open-ensemble.ts";
 
@@ -25,7 +26,7 @@ test("each server in the trace has its own role and data", async () => {
   expect(servers.map(({ snapshot }) => snapshot)).toEqual([z("1:3"), undefined, 0n, 0n]);
 });
 
-test.each([
+sampleEach([
   ["one-wiped/zk1 one-wiped/zk3 leader-ahead/zk3", "leader-ahead/zk3: this is the data of S3, and so is one-wiped/zk3"],
   ["one-wiped/zk1 empty/zk8 --servers 3", "empty/zk8: this is the data of S8, but the members are"],
   ["one-wiped --servers 4 --start 1+2+4", "S4 cannot be started, because its data is unknown"],
@@ -60,7 +61,7 @@ test("a server that cannot start may be wiped first", async () => {
   expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").servers[1]).toMatchObject({ sid: 2, state: "FOLLOWING" });
 });
 
-test.each([
+sampleEach([
   ["one-wiped", "3 directories, so 3 voters are assumed", true],
   ["one-wiped --servers 3", "The members are those of --servers,", true],
   ["one-wiped --start 1+2", "3 directories", false],

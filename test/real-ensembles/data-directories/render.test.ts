@@ -4,6 +4,7 @@ import type { Block } from "../../../src/core/render/document.ts";
 import { emptyStartup } from "../../../src/real-ensembles/data-directories/data-files/startup.ts";
 import { toDownEnsemble } from "../../../src/real-ensembles/data-directories/render.ts";
 import { runIn } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { disk, five, movedOn, nine, observer, unreadable, weighS3, withHole } from "./disks.ts";
 import { openEnsemble, type Setup, type Startups } from "./open-ensemble.ts";
 
@@ -64,7 +65,7 @@ describe("the advice", () => {
   const s3PartlyRead: Sentence = ["hides part of the transaction log of S3", "S3 的事务日志已损坏"];
   const s3WithoutLogs: Sentence = ["no transaction log was found for S3", "没有找到 S3 的事务日志"];
 
-  test.each<[string, Startups, Sentence[], Setup?]>([
+  sampleEach<[string, Startups, Sentence[], Setup?]>([
     ["all disks are equal", [five, five, five], [["can start in any order:", "可以按任意顺序启动"]]],
     [
       "a snapshot has older writes",

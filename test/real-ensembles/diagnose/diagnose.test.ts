@@ -3,6 +3,7 @@ import { diagnoseInputs, findDiagnosisInputs } from "../../../src/real-ensembles
 import { readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
 import { createContext, type Files, formatError, refusalOf } from "../../support/machine.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { tarOf } from "../archives/build-archive.ts";
 import { compose, dataDir, firstSnapshot, inFolder, serverLog, sharedLog, srvr, threeLogs, zooCfg } from "../inputs.ts";
 import { cfg, logOf } from "./support/log-builder.ts";
@@ -19,7 +20,7 @@ const skipped = (file: string) => ({ kind: "skipped", file });
 const clientLine =
   "2026-11-22 10:00:30,000 WARN [main-SendThread(zk1:2181):ClientCnxn$SendThread@1] - Session 0x0 for server zk1:2181, unexpected error\njava.io.IOException: Packet len5000000 is out of range!\n";
 
-test.each<[RegExp, Files]>([
+sampleEach<[RegExp, Files]>([
   [/^a.log: this input is empty\nb.log: this input is neither a server log.*$/, { "a.log": "", "b.log": "GC\n" }],
   [/^snapshot.0: .*snapshot.*$/, firstSnapshot],
   [/^compose.yml: no ZooKeeper settings/, { "compose.yml": "services:\n  web:\n    image: nginx\n" }],
@@ -43,7 +44,7 @@ test("a missing file is reported, and the others are diagnosed", async () => {
   expect(looked).toMatchObject({ configs: 1, dataFiles: 1 });
 });
 
-test.each<[string, Files, object]>([
+sampleEach<[string, Files, object]>([
   ["an empty file", { "a.log": "" }, { kind: "healthy" }],
   ["an unknown file", { "a.log": "ERROR odd\n", "b.log": "" }, { doubt: { why: "unread", files: ["a.log"] } }],
   ["an unknown file and healthy logs", { "a.log": "GC\n", ...threeLogs() }, { kind: "healthy" }],
@@ -171,7 +172,7 @@ describe("two ensembles", () => {
   const prodLogs = inFolder("prod", threeLogs());
   const looked = (logs: number, configs: number) => ({ looked: { logs, configs } });
 
-  test.each<[string, Files, object[]]>([
+  sampleEach<[string, Files, object[]]>([
     ["no logs", {}, [{ ...looked(0, 1), name: expect.not.stringContaining("zoo.cfg") }, looked(0, 1)]],
     [
       "the logs of one",

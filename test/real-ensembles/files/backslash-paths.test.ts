@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import { findLogs, findMatchingFiles } from "../../../src/real-ensembles/files/find-log-files.ts";
 import { fakeIo, run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const hosts = ["east", "west", "north", "south"];
 const servers = hosts.map((host, at) => `server.${at + 1}=${host}:2888:3888${host === "south" ? ":observer" : ""}\n`);
@@ -25,7 +26,7 @@ async function findingsOf(entries: [string, string][], separator: string) {
 }
 
 // Some tools unpack a zip file from Windows to files with backslashes in their names.
-test.each([
+sampleEach([
   ["myid next to zoo.cfg", "observer-votes", observerThatVotes("myid")],
   ["myid below zoo.cfg", "observer-votes", observerThatVotes("data/myid")],
   ["myid next to a log", "id-not-read", changedMyid],

@@ -7,6 +7,7 @@ import { gzipSync } from "node:zlib";
 import { afterAll, expect, test } from "vitest";
 import { runIn } from "../../cli/fake-io.ts";
 import { runProgram } from "../../cli/run-program.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { tarOf, zipOf } from "../archives/build-archive.ts";
 
 const folder = mkdtempSync(join(tmpdir(), "packed-"));
@@ -16,7 +17,7 @@ const text = "servers: 3\n";
 /** Returns the first bytes of a zip file whose first entry is named `member`. */
 const zip = (member: string) => `PK\x03\x04${"\0".repeat(26)}${member}`;
 
-test.each([
+sampleEach([
   [
     "cluster.xlsx",
     zip("[Content_Types].xml"),
@@ -53,7 +54,7 @@ test("commands that do not read logs ask the user to unpack an archive", async (
   expect((await runIn(folder, ["explain", "cluster.zip"])).err).toContain("cluster.zip: this input contains no logs");
 });
 
-test("gzip is read, from a file and from standard input", async () => {
+slowTest("gzip is read, from a file and from standard input", async () => {
   writeFileSync(join(folder, "plain.yaml"), text);
   writeFileSync(join(folder, "packed.yaml.gz"), gzipSync(text));
   const { out } = await runIn(folder, ["simulate", "plain.yaml"]);

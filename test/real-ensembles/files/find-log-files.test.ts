@@ -10,6 +10,7 @@ import { decodeAllText } from "../../../src/real-ensembles/diagnose/input/peek.t
 import { findLogs, openLog } from "../../../src/real-ensembles/files/find-log-files.ts";
 import type { LogWarning } from "../../../src/real-ensembles/logs/records.ts";
 import { isLogName } from "../../../src/real-ensembles/recognize-files.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 const io = createNodeIo();
 let folder = "";
@@ -169,13 +170,13 @@ describe("opening a log", () => {
     expect(await bytesOf(Buffer.from(text))).toEqual({ text, warnings: [] });
   });
 
-  test("unpacks a multi-member gzip file, regardless of its name", async () => {
+  slowTest("unpacks a multi-member gzip file, regardless of its name", async () => {
     expect(await bytesOf(gzipSync(text))).toEqual({ text, warnings: [] });
     const parts = Buffer.concat([gzipSync("one\n"), gzipSync("two\n")]);
     expect(await bytesOf(parts)).toEqual({ text: "one\ntwo\n", warnings: [] });
   });
 
-  test("returns the intact part of a damaged gzip file, with a warning", async () => {
+  slowTest("returns the intact part of a damaged gzip file, with a warning", async () => {
     const packed = gzipSync(text);
     const damaged = Buffer.from(packed);
     damaged.fill(0xff, packed.length / 2, packed.length / 2 + 100);

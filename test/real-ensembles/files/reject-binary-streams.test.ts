@@ -1,7 +1,7 @@
 /** Yields the same chunk endlessly, like a device such as /dev/zero. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { guardAgainstBinary, NotTextError } from "../../../src/real-ensembles/files/file-system.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 async function* repeatForever(piece: Uint8Array) {
   for (;;) yield piece;
@@ -19,7 +19,7 @@ async function countBytesRead(pieces: AsyncIterable<Uint8Array>, maxBytes: numbe
 const size = 1 << 20;
 const noise = Uint8Array.from({ length: size }, (_, at) => (at * 2_654_435_761) >>> 24);
 
-test.each([
+sampleEach([
   ["zeros", new Uint8Array(size)],
   ["one line", new Uint8Array(size).fill(121)],
   ["noise", noise],

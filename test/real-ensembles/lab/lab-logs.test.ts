@@ -4,6 +4,7 @@ import { planLab } from "../../../src/real-ensembles/lab/plan.ts";
 import type { LabRun } from "../../../src/real-ensembles/lab/verdict.ts";
 import { loadCluster } from "../../../src/wiring/input/load-scenario.ts";
 import { createContext } from "../../support/machine.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { logOf } from "../diagnose/support/log-builder.ts";
 
 const election = ["LOOKING", "New election. My id = 2, proposed zxid=0x0"];
@@ -30,7 +31,7 @@ test("a decision is checked against the member list that the server had at that 
   expect(await findDivergences(log, growAfter(0))).toEqual(["LEADING"]);
 });
 
-test("a better vote for an unlisted server may keep a real server from deciding", async () => {
+slowTest("a better vote for an unlisted server may keep a real server from deciding", async () => {
   const [unlisted, timeout] = [vote(3, 5, "FOLLOWING"), "Notification time out: 400 ms"];
   const quorum = [...election, vote(1, 2), vote(2, 2)];
   expect(await findDivergences([...quorum, unlisted, timeout])).toEqual([]);

@@ -91,7 +91,7 @@ test("zoo.cfg lists observers, groups and weights", () => {
 
 const failInTurn = [{ fail: [3] }, { fail: [1] }, { restart: [3] }];
 
-test.each<[string, object, Partial<LabProblem>]>([
+sampleEach<[string, object, Partial<LabProblem>]>([
   ["another protocol", { servers: 3, protocol: "raft" }, { kind: "other-protocol" }],
   ["13 servers", { servers: 13 }, { kind: "too-many", of: "servers" }],
   ["2,001 writes", { servers: 3, leader: 1, steps: [{ write: 2001 }] }, { kind: "too-many", step: 1 }],

@@ -2,6 +2,7 @@
 
 import { expect, test } from "vitest";
 import { SelectedElections } from "../../../src/real-ensembles/replay/select-elections.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import {
   asFollower,
   asLeader,
@@ -122,7 +123,7 @@ const elected = (leader: number, supporters: number[]) => ({ kind: "elected", le
 const joined = (leader: number, sids: number[]) => ({ kind: "joined", leader, sids });
 const twoWinners = [S3.votes(), S2.winsWith(1), S3.hears(1, 3)];
 
-test.each<[string, Script, object]>([
+sampleEach<[string, Script, object]>([
   ["nobody decides", [S1.votes(), S1.exits()], { kind: "none" }],
   ["a follower logs no votes", [S1.looks(), S1.is("FOLLOWING")], { kind: "unknown", sids: [1] }],
   ["another server names the leader", [S1.looks(), S2.looks(), S1.is("FOLLOWING"), S2.joins(3, 1)], joined(3, [2])],

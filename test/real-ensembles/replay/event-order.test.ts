@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { logsOf, runTraceCommand } from "./support/recordings.ts";
 
 /** Returns the trace events that were made from the given log lines, each written as `file:line`. */
@@ -8,7 +9,7 @@ async function findEventsFromLines(name: string, ...places: string[]): Promise<T
   return lines.flatMap((line) => ("log" in line && places.includes(line.log ?? "") ? [line as TraceEvent] : []));
 }
 
-test("a report does not wait for a decision if its sender is already LOOKING again", async () => {
+slowTest("a report does not wait for a decision if its sender is already LOOKING again", async () => {
   // Server 3 replied while it still followed server 5, but was LOOKING itself by the time that server 2 read the reply.
   const [late, decision] = [
     await findEventsFromLines("partition", "zookeeper-2.log:136"),
@@ -38,7 +39,7 @@ test("a follower is never shown as having decided on itself", async () => {
   expect(state).toMatchObject({ type: "state", to: "FOLLOWING", reason: "joined" });
 });
 
-test("a trace with notifications from a server that has no election yet can be read back", async () => {
+slowTest("a trace with notifications from a server that has no election yet can be read back", async () => {
   const [heard] = await findEventsFromLines("hierarchical", "zookeeper-6.log:103");
   expect(heard).toMatchObject({ type: "receive", from: 8, state: "FOLLOWING", electionEpoch: -1 });
 });

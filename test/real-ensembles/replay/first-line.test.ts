@@ -1,6 +1,7 @@
 /** If `diagnose` finds no leader at the end of the logs, `explain` begins with that too. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { broken, follows, leads, looks, starts } from "../diagnose/support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../diagnose/support/log-builder.ts";
 import { readSpecialLogs } from "../diagnose/support/special-logs.ts";
@@ -26,7 +27,7 @@ async function expectDoubt(files: Logs): Promise<void> {
 }
 
 describe("in real logs", () => {
-  test.each(["new-machine-of-five", "older-copy"])("%s ends without a leader, and its clocks agree", async (name) => {
+  sampleEach(["new-machine-of-five", "older-copy"])("%s ends without a leader, and its clocks agree", async (name) => {
     const files = readSpecialLogs(name);
     await expectNoLeader(files);
     expect((await traceLogs(files)).header.logs?.skew).toBeUndefined();
@@ -54,9 +55,9 @@ describe("in real logs", () => {
       expect(await openingOf("explain", { ...files, ...Object.fromEntries(rotated) })).toMatch(/^S3 is elected/);
     });
 
-    test("no server counts as down without the leader's log", () => expectDoubt(without("zk3")));
+    slowTest("no server counts as down without the leader's log", () => expectDoubt(without("zk3")));
 
-    test("no server counts as down if the leader is idle", async () => {
+    slowTest("no server counts as down if the leader is idle", async () => {
       const idle = Object.entries(files).map(([file, text]) => [
         file,
         text.replace(/^.*(Expiring|closeSession).*\n/gm, ""),
@@ -70,7 +71,7 @@ describe("in real logs", () => {
     expect(await openingOf("diagnose", files)).toContain("2 outages");
   });
 
-  test("the end comes before the election of a leader whose voters have left", async () => {
+  slowTest("the end comes before the election of a leader whose voters have left", async () => {
     const files = readSpecialLogs("two-full");
     const { "zk2.log": _, ...ofFollowers } = files;
     const opening = /^At the end, the trace shows no leader with a quorum\. S2 is elected/;
@@ -127,7 +128,7 @@ function startsAlone(sid: number): LogEntry[] {
 }
 
 describe("if a server restarts and all its peers refuse it", () => {
-  test.each([
+  sampleEach([
     { stopped: [], restarted: 3 },
     { stopped: [1], restarted: 2 },
     { stopped: [1], restarted: 3 },
@@ -135,7 +136,7 @@ describe("if a server restarts and all its peers refuse it", () => {
     ...sids.map((restarted) => ({ stopped: [1, 2], restarted })),
   ])("there is no leader after %j", (outage) => expectNoLeader(writeLogs(outage)));
 
-  test.each([
+  sampleEach([
     { stopped: [], restarted: 1 },
     { stopped: [1], restarted: 1 },
     { stopped: [2], restarted: 2 },

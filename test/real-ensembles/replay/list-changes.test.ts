@@ -8,6 +8,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ReplayDocument } from "../../../src/real-ensembles/replay/replay-result.ts";
 import { run } from "../../cli/fake-io.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 type Files = Record<string, string>;
 
@@ -30,7 +31,7 @@ function editLog(files: Files, sid: number, edit: (log: string) => string): File
   return { ...files, [file]: edit(files[file] ?? "") };
 }
 
-test("after a finished resize, the election with the old list is skipped, and the exit code is 4", async () => {
+slowTest("after a finished resize, the election with the old list is skipped, and the exit code is 4", async () => {
   const skipped = [{ election: 1, sid: 1, reason: "small-quorum", sids: [1, 2] }];
   expect(await replay(grown)).toMatchObject({ code: 4, elections: 6, all: 7, divergences: [], skipped });
   expect((await trace(grown, "--replay")).out).toMatch(

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { slowTest } from "../../support/tiers.ts";
 import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../diagnose/support/log-builder.ts";
 import { logsOf, traceLogs } from "./support/trace-logs.ts";
 
@@ -10,7 +11,7 @@ async function outcomes(logs: Readonly<Record<string, string>>) {
 
 describe("servers whose log is missing", () => {
   for (const missing of [1, 2, 3, 4, 5]) {
-    test(`S${missing} rejoins in the same way with or without its log`, async () => {
+    slowTest(`S${missing} rejoins in the same way with or without its log`, async () => {
       const all = logsOf("rejoin-established");
       const others = Object.entries(all).filter(([file]) => !file.includes(`-${missing}.log`));
       expect(await outcomes(Object.fromEntries(others))).toEqual(await outcomes(all));

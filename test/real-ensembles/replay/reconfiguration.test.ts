@@ -5,6 +5,7 @@
 import { describe, expect, test } from "vitest";
 import type { MembersEvent, TraceServer } from "../../../src/core/trace/format/events.ts";
 import { run, runIn } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { logsFolder } from "../logs/support/recordings.ts";
 import { logsOf, traceLogs } from "./support/trace-logs.ts";
 
@@ -92,7 +93,7 @@ describe("servers that join and take over", () => {
     expect(result.servers.map(({ state }) => state)).toEqual(["DOWN", "DOWN", "LOOKING", "LEADING", "FOLLOWING"]);
   });
 
-  test.each([
+  sampleEach([
     [
       "en",
       "S4 leads: it took over when the members changed, without an election.",

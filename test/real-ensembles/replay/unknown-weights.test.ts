@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 // Nine servers in three groups, of which four can be a quorum.
 const logs = { "zookeeper-1.log": readFileSync("fixtures/logs/hierarchical/zookeeper-1.log", "utf8") };
@@ -17,11 +18,14 @@ async function listNeeds(files: Record<string, string>): Promise<unknown[]> {
   return [...new Set(counts.map(({ need }) => need))];
 }
 
-test.each(["trace -f table", "explain --full"])("%s states no quorum for groups without a zoo.cfg", async (command) => {
-  const text = (await print(command.split(" "), logs)).replace(/\s+/g, " ");
-  expect(text).toContain("the number of votes needed is unknown without the configuration");
-  expect(text).not.toMatch(/5 (?:of 9|votes are|votes that|are needed)|quorum is 5/);
-});
+sampleEach(["trace -f table", "explain --full"])(
+  "%s states no quorum for groups without a zoo.cfg",
+  async (command) => {
+    const text = (await print(command.split(" "), logs)).replace(/\s+/g, " ");
+    expect(text).toContain("the number of votes needed is unknown without the configuration");
+    expect(text).not.toMatch(/5 (?:of 9|votes are|votes that|are needed)|quorum is 5/);
+  },
+);
 
 test("the table's document has the quorum of groups only with a zoo.cfg", async () => {
   expect(await listNeeds(logs)).toEqual([null]);
@@ -30,7 +34,7 @@ test("the table's document has the quorum of groups only with a zoo.cfg", async 
   ]);
 });
 
-test("there is no leader if every server is down or has long been looking for one", async () => {
+slowTest("there is no leader if every server is down or has long been looking for one", async () => {
   const files = Object.fromEntries(
     [1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => {
       const log = readFileSync(`fixtures/logs/hierarchical/zookeeper-${sid}.log`, "utf8");

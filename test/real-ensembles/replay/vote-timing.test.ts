@@ -1,5 +1,6 @@
 // When a logged vote takes effect, in which round, and in which election.
 import { expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import {
   asFollower,
   check,
@@ -110,7 +111,7 @@ test("only a notification keeps the election epoch -1, and a server sends nothin
   expect(events("vote")).toMatchObject([{ electionEpoch: 0 }]);
 });
 
-test.each<[string, Script, string]>([
+sampleEach<[string, Script, string]>([
   ["before the first election", [S1.starts(), S1.hears(3, 3), S1.is("LOOKING"), S1.votes()], "adopted"],
   ["before the next election", [S1.elects(2), S1.leaves(), S1.hears(3, 3, second), S1.votes(second)], "adopted"],
   ["after the line LOOKING", [S1.elects(2), S1.is("LOOKING"), S1.hears(3, 3, second), S1.votes(second)], "adopted"],

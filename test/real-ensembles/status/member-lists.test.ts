@@ -1,5 +1,6 @@
 // What `status` concludes from the servers' member lists, and from the names that the user gives.
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import { type FakeServer, type Hosts, status, stopped } from "./recorded-servers.ts";
 import { configOf, createEnsemble, hostsOf } from "./true-ensembles.ts";
 
@@ -12,7 +13,7 @@ const rename = (hosts: Hosts, names: Record<string, string>) =>
   Object.fromEntries(Object.entries(names).map(([name, host]) => [name, hosts[host] ?? stopped]));
 
 describe("the servers' lines", () => {
-  test.each([
+  sampleEach([
     ["zk2:2889:3888", "zk2:2889:3888"],
     ["zk2:2888:3889", "zk2:2888:3889"],
     ["zk9\u001b:2888:3888", "zk9?:2888:3888"],
@@ -64,7 +65,7 @@ describe("a zoo.cfg", () => {
     expect([next, notes[0]?.kind]).toEqual([null, "members-mismatch"]);
   });
 
-  test.each([
+  sampleEach([
     [";2182;2281", [], 2182],
     [";2182;2281", ["--tls"], 2281],
     [";;0.0.0.0:2281", ["--tls"], 2281],
@@ -104,7 +105,7 @@ describe("one server under two names", () => {
 });
 
 describe("a name with several addresses", () => {
-  test.each([
+  sampleEach([
     ["zk", ["127.0.0.3", "127.0.0.1", "127.0.0.2"], "127.0.0.1:2181"],
     ["zk", ["::3", "::1", "::2"], "[::1]:2181"],
     ["http://zk:8080", ["127.0.0.3", "127.0.0.1", "127.0.0.2"], "http://127.0.0.1:8080"],

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { fakeNetwork, paused, status } from "./recorded-servers.ts";
 import { createEnsemble, hostsOf, type TrueServer } from "./true-ensembles.ts";
 
@@ -13,7 +14,7 @@ function withLists(lists: string, leader: number, change?: (sid: number) => Part
 
 const growing = "123 123 123 1234";
 
-test.each([
+sampleEach([
   // S4 has the best vote, but nobody else lists it.
   [growing, 3, false, { outcome: "elected", sid: 2, address: "zk2:2181", decidedBy: null, doubts: [] }],
   ["1234 1234 123 1234", 3, false, { outcome: "elected", sid: 4 }],
@@ -54,7 +55,7 @@ test("a higher zxid wins, and is a doubt", async () => {
   expect((await status(hosts)).next).toMatchObject({ sid: 1, doubts: ["writes"] });
 });
 
-test.each([
+sampleEach([
   ["refuses conf", withLists(growing, 3, (sid) => (sid === 1 ? { whitelist: [] } : {})), undefined],
   ["is silent", { ...withLists(growing, 3), zk1: paused }, undefined],
   ["is not given", withLists(growing, 3), ["zk2,zk3,zk4"]],

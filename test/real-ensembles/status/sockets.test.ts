@@ -6,6 +6,7 @@ import { afterEach, expect, test } from "vitest";
 import { nodeNetwork } from "../../../src/cli/node/network.ts";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
 import { runProgram } from "../../cli/run-program.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { parseStatus, readRecording } from "./recorded-servers.ts";
 
 const servers: Server[] = [];
@@ -160,7 +161,7 @@ test("a client certificate that OpenSSL rejects is bad input, and its content is
   expect(message).not.toContain("hunter2");
 });
 
-test.each([
+sampleEach([
   ["zh-CN", "个成员没有查询"],
   ["zh-TW", "個成員沒有查詢"],
 ])("the built program reports in %s", async (lang, text) => {

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import {
   asSid,
   createRecordedServer,
@@ -34,7 +34,7 @@ describe.each(
     ["fresh-follower", "FOLLOWING", "0x100000007", null, 4],
   ]),
 )("the recorded state %s", (name, state, zxid, sid, code) => {
-  test.each(["zk:2181", "http://zk:8080"])("is read from %s", async (address) => {
+  sampleEach(["zk:2181", "http://zk:8080"])("is read from %s", async (address) => {
     const servers = [{ address, sid, state, zxid, error: null }];
     expect(await status({ zk: createRecordedServer(name) }, [address])).toMatchObject({ servers, code });
   });
@@ -296,7 +296,7 @@ describe("a failure", () => {
   });
 });
 
-test.each<[string, number, Hosts]>([
+sampleEach<[string, number, Hosts]>([
   ["several-leaders", 1, { zk1, zk2: createRecordedServer("leader", asSid(2), withZxid("0x200000000")), zk3 }],
   ["standalone", 1, { zk1: createRecordedServer("standalone"), zk2, zk3 }],
   ["other-leader", 1, { zk1: createRecordedServer("follower", asSid(1), withZxid("0x200000001")), zk3 }],

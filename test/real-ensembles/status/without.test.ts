@@ -159,7 +159,7 @@ describe("a group that names a server without a vote", () => {
     );
 
   // Two of the three voters have a weight of 2, which is no majority of 4.
-  test.each([
+  sampleEach([
     ["a removed server", "weight.4=1"],
     ["an observer", "server.4=zk4:2888:3888:observer\nweight.4=1"],
   ])("with the weight of %s, no quorum is promised", async (_, lines) => {

@@ -2,6 +2,7 @@
 
 import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import { ask } from "./same-answer/answers.ts";
 import { type Log, readRecording } from "./same-answer/inputs.ts";
 
@@ -29,7 +30,7 @@ describe.each([
   const { final }: Truth = JSON.parse(readFileSync(`${folder}/truth.json`, "utf8"));
   const serving = final.servers.flatMap(({ sid, mode }) => (mode === "not-serving" ? [] : sid));
 
-  test.each([
+  sampleEach([
     ["as they were written", String],
     ["without a final line break", (text: string) => text.trimEnd()],
   ])("show the real leader and followers %s", async (_, encode) => {

@@ -1,9 +1,9 @@
 /** Compares the first paragraph of the report with the truth of each recorded incident. */
 
 import { readdirSync } from "node:fs";
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { diagnose } from "../../../src/index.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { degrade, readRun } from "./degrade.mjs";
 
 const root = "fixtures/incidents";
@@ -12,7 +12,7 @@ describe.each(sample(readdirSync(root).sort()))("%s", (name) => {
   const run = readRun(`${root}/${name}`);
   const { final, writes } = run.truth;
 
-  test.each(["intact", "only-witness", "tail-200"])("as %s, the first paragraph is true", async (kind) => {
+  sampleEach(["intact", "only-witness", "tail-200"])("as %s, the first paragraph is true", async (kind) => {
     const { files } = degrade(run, kind) ?? expect.unreachable();
     const [opening = ""] = (await diagnose(files, { width: 1000 })).split("\n");
     const truth = final.leader === null ? /The ensemble does not work/ : new RegExp(`\\bS${final.leader} leads`);

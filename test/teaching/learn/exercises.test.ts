@@ -7,6 +7,7 @@ import { type ExerciseId, getExercise, scenarioAfter } from "../../../src/teachi
 import { judge, type Verdict } from "../../../src/teaching/learn/exercises/judge.ts";
 import { simulateScenario } from "../../../src/teaching/quiz/generate.ts";
 import { exerciseMessagesOf, verdictMessagesOf } from "../../../src/teaching/translations.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 function attempt(id: ExerciseId, steps: readonly StepFlag[]): Verdict {
   const exercise = getExercise(id);
@@ -80,7 +81,7 @@ describe.each(Object.keys(obviousAttempts) as ExerciseId[])("the exercise after 
     expect(say(id, steps)).not.toContain("Solved");
   });
 
-  test("has no shorter solution, unless its task is to start or crash a number of servers", () => {
+  slowTest("has no shorter solution, unless its task is to start or crash a number of servers", () => {
     const verdicts = [...explore(id, solution.length - 1)].map(([, verdict]) => verdict);
     const countsServers = /^(?:Start the other four|Crash three)/.test(exerciseMessagesOf("en")[id].task);
     expect(verdicts.some((verdict) => verdict.leaders.join() === leaders.join())).toBe(countsServers);
@@ -105,7 +106,7 @@ test.each<[ExerciseId, string, string]>([
   expect(say(id, steps)).toContain(verdict);
 });
 
-test("of all splits, the judge accepts those after which two servers are LEADING, and names who leads", () => {
+slowTest("of all splits, the judge accepts those after which two servers are LEADING, and names who leads", () => {
   const solutions = listAllowedSteps("growByTwo").filter((split) => {
     const { result } = simulateScenario(toDescription(scenarioAfter(getExercise("growByTwo"), [split])));
     const leading = result?.servers.filter(({ state }) => state === "LEADING").map(({ sid }) => `S${sid}`) ?? [];

@@ -3,13 +3,14 @@ import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import type { QuestionDocument } from "../../../src/teaching/quiz/format.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { lessonNumbers, readHandout } from "./handout.ts";
 
 async function readQuestions(...argv: string[]): Promise<QuestionDocument[]> {
   return JSON.parse((await run([...argv, "--json"])).out).questions;
 }
 
-test.each(["en", "zh-CN"])("in %s, the longer of two statements is right about half the time", async (language) => {
+sampleEach(["en", "zh-CN"])("in %s, the longer of two statements is right about half the time", async (language) => {
   const lessons = await Promise.all(
     lessonNumbers.map((lesson) => readQuestions("learn", String(lesson), "--lang", language)),
   );
@@ -50,7 +51,7 @@ describe.each(["en", "zh-CN"])("in %s, the right answer", (language) => {
     return { ...question, events, right: question.choices.find(({ key }) => key === question.answer)?.text };
   }
 
-  test.each([
+  sampleEach([
     [4, 1],
     [5, 3],
   ])("to question 11.%i is the first vote of S%i in election 5", async (number, sid) => {
@@ -109,7 +110,7 @@ test("in the first question of lesson 5, a majority has entered the newest epoch
   expect(votes.match(/e\d/g)).toEqual(["e2", "e2", "e1"]);
 });
 
-test("no two numbers in the Chinese course look like one decimal", async () => {
+slowTest("no two numbers in the Chinese course look like one decimal", async () => {
   for (const lesson of lessonNumbers) {
     const questions = await readQuestions("learn", String(lesson), "--lang", "zh-CN");
     expect((await readHandout(lesson, "zh-CN")) + JSON.stringify(questions)).not.toMatch(/\d[。，]\d/);
@@ -121,7 +122,7 @@ test("a learner who prefers 1:950 to 2:1 is told about the epoch", async () => {
   expect(question?.choices.find(({ text }) => text === "S3")?.why).toContain("You ignored the epoch");
 });
 
-test.each([
+sampleEach([
   ["1:900,2:5,1:950", "epoch-ignored"],
   ["1:1,2:5,1:5", "largest-sid"],
   ["2:1,2:5,2:3", "largest-sid"],

@@ -5,6 +5,7 @@ import { toArguments } from "../../../src/teaching/learn/build-lesson.ts";
 import { getScreenPlan, type ScreenId } from "../../../src/teaching/learn/screens.ts";
 import { run } from "../../cli/fake-io.ts";
 import { fakeNetwork, readRecording, threeVoters } from "../../real-ensembles/status/recorded-servers.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { claims } from "./claims.ts";
 import { lessonNumbers, readHandout, readScreen, screenIds, withoutSpaces } from "./handout.ts";
 import { tellStory } from "./story.ts";
@@ -24,7 +25,7 @@ describe("what a screen says about its run is in that run's trace", () => {
     expect([...new Set(claims.map(({ screen }) => screen))]).toEqual(withRun);
   });
 
-  test.each(claims)("$screen: $says.0", async ({ screen, says: [english, chinese], happens, never, seconds }) => {
+  sampleEach(claims)("$screen: $says.0", async ({ screen, says: [english, chinese], happens, never, seconds }) => {
     expect(withoutSpaces(await readScreen(screen))).toContain(withoutSpaces(english));
     expect(withoutSpaces(await readScreen(screen, "zh-CN"))).toContain(withoutSpaces(chinese));
 

@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 const jsonOf = async (...args: string[]) => JSON.parse((await run([...args, "--json"])).out);
 
-test.each([
+sampleEach([
   ["observers", 4],
   ["quorum", 1],
   ["epochs", 5],
@@ -32,29 +33,22 @@ test.each([
   expect(await jsonOf("learn", ...topic.split(" "))).toMatchObject({ number });
 });
 
-test.each(["en", "zh-CN"])("the id and the title of each lesson open that lesson: %s", async (lang) => {
+sampleEach(["en", "zh-CN"])("the id and the title of each lesson open that lesson: %s", async (lang) => {
   for (const { id, title, number } of (await jsonOf("learn", "--lang", lang)).lessons) {
     for (const topic of [id, title]) expect.soft((await jsonOf("learn", topic)).number, topic).toBe(number);
   }
 });
 
-test.each([
-  "0",
-  "17",
-  "200",
-  "1.5",
-  "x",
-  "the",
-  "banana",
-  "leader banana",
-  "香蕉",
-])("learn %s is refused", async (topic) => {
-  expect(await runAndGetErrors(["learn", topic])).toEqual([
-    `learn: no lesson matches "${topic}"; expected a number from 1 to 16, a topic such as observers, or all`,
-  ]);
-});
+sampleEach(["0", "17", "200", "1.5", "x", "the", "banana", "leader banana", "香蕉"])(
+  "learn %s is refused",
+  async (topic) => {
+    expect(await runAndGetErrors(["learn", topic])).toEqual([
+      `learn: no lesson matches "${topic}"; expected a number from 1 to 16, a topic such as observers, or all`,
+    ]);
+  },
+);
 
-test.each(["text", "markdown"])("learn all writes every handout in order, as %s", async (format) => {
+sampleEach(["text", "markdown"])("learn all writes every handout in order, as %s", async (format) => {
   const { out } = await run(["learn", "all", "-f", format]);
   const numbers = [...out.matchAll(/Lesson (\d+) of 16/g)].map(([, number]) => Number(number));
   expect(numbers).toEqual(Array.from({ length: 16 }, (_, index) => index + 1));
@@ -67,7 +61,7 @@ test("learn all --json lists the lessons", async () => {
   expect(await jsonOf("learn", "all")).toEqual(await jsonOf("learn"));
 });
 
-test("rules names the lesson that answers a question which it cannot", async () => {
+slowTest("rules names the lesson that answers a question which it cannot", async () => {
   const question = "Does a client see its own write when it reads right after?";
   const { code, out } = await run(["rules", question]);
   expect(code).toBe(0);
@@ -77,7 +71,7 @@ test("rules names the lesson that answers a question which it cannot", async () 
   expect((await run(["learn", "8"])).out).toMatch(/its\s+own\s+acknowledged\s+writes/);
 });
 
-test.each([
+sampleEach([
   ["hexadecimal", 13],
   ["电脑", 14],
 ])("rules %s is an unknown term, and the error names lesson %i", async (term, lesson) => {

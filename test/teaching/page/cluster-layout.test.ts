@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { layOutCluster, minLabelRadius, serverLabelBox } from "../../../src/teaching/page/cluster/layout.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 function findCoveredLabels(count: number, sides: number[][], width: number, height: number): string[] {
   const layout = layOutCluster(count, sides, { width, height }, 2);
@@ -15,7 +16,7 @@ function findCoveredLabels(count: number, sides: number[][], width: number, heig
   });
 }
 
-test.each([
+sampleEach([
   [560, 260],
   [560, 360],
   [360, 380],

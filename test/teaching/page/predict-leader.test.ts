@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Scene } from "../../../src/core/render/animation.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { runOnPage, traceOf } from "./engine.ts";
 import { readPageData } from "./page-data.ts";
 import { randomLesson } from "./random-lesson.ts";
@@ -52,7 +52,7 @@ test("the page of simulate shows that zxid before the first change", async () =>
   expect(await pageOf("simulate --servers 3 --start 1+2+3 --fail 1 --restart 1")).toContain('"zxid":"1:0"');
 });
 
-test.each(["simulate", "explain"])("the page of %s advises no flag if nothing happens", async (command) => {
+sampleEach(["simulate", "explain"])("the page of %s advises no flag if nothing happens", async (command) => {
   const page = await pageOf(`${command} --servers 5 --leader 3`);
   expect(page).toContain("This scenario has no election.");
   expect(page).not.toContain("--fail 3");

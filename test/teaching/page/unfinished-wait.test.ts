@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { runOnPage, traceOf } from "./engine.ts";
 
 const scenesOf = (scenario: string | object, changes = "") => runOnPage(scenario, changes).animation("en").scenes;
@@ -19,7 +20,7 @@ test("a wait that lasts through several steps has one scene", () => {
   expect(scenesOf("two-elected").filter(isUnfinishedWait)).toHaveLength(1);
 });
 
-test.each([0, 1, 2, 100, 201, 202, 300])("a click after %i ms shows the wait only if it falls into the wait", (ms) => {
+sampleEach([0, 1, 2, 100, 201, 202, 300])("a click after %i ms shows the wait only if it falls into the wait", (ms) => {
   const untouched = traceOf(runOnPage({ servers: 3 }));
   const began = untouched.find((line) => line.sid === 3 && "quorum" in line && line.quorum)?.t ?? Number.NaN;
   const ended = untouched.find(({ to }) => to === "LEADING")?.t ?? Number.NaN;
@@ -33,7 +34,7 @@ test.each([0, 1, 2, 100, 201, 202, 300])("a click after %i ms shows the wait onl
   }
 });
 
-test("a wait that has outlasted its timer says why, and shows the restarted timer", () => {
+slowTest("a wait that has outlasted its timer says why, and shows the restarted timer", () => {
   const steps = [{ start: [1, 2, 3], for: 500 }, { fail: [1] }];
   const scenes = Array.from({ length: 10 }, (_, seed) => ({
     servers: 3,

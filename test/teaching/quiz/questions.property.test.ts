@@ -129,7 +129,7 @@ slowTest("the quiz answers for 1,000 random elections match independently derive
   expect([...kinds].sort()).toEqual(["clock", "data", "decision", "epoch", "last-write", "leader", "needed", "vote"]);
 });
 
-test("the quiz answers are right for any run, including server and network faults", property, () => {
+slowTest("the quiz answers are right for any run, including server and network faults", property, () => {
   let asked = 0;
   fc.assert(
     fc.property(runOf(), ({ cluster }) => {
@@ -174,7 +174,7 @@ slowTest("the quiz answers are right for the last election in real logs", async 
   expect(asked.filter((questions) => questions > 0).length).toBeGreaterThan(30);
 });
 
-test("the scenario named for each mistake disproves that mistake", () => {
+slowTest("the scenario named for each mistake disproves that mistake", () => {
   const unshown = (Object.keys(refutingScenarios) as Mistake[]).filter((mistake) => {
     const cluster = builtin(refutingScenarios[mistake]);
     const questions = cluster ? run(cluster).questions : [];

@@ -60,7 +60,7 @@ test("quiz names the line at which a trace is cut", async () => {
   expect([code, err]).toEqual([2, expect.stringMatching(/^zk-elect: -:20: the trace is cut short/)]);
 });
 
-test("table --json closes its array if a long trace turns out to be cut or joined", async () => {
+slowTest("table --json closes its array if a long trace turns out to be cut or joined", async () => {
   const lines = await linesOf("--servers 20");
   for (const damaged of [lines.slice(0, -1), [...lines, ...lines]]) {
     const { code, out } = await read("table --json", damaged);

@@ -10,6 +10,7 @@ import {
 import { clusterToArguments } from "../../../src/wiring/input/to-command-line.ts";
 import { readDescription } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { createContext, refusalOf } from "../../support/machine.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 const files = { "demo.yaml": "servers: 3\n", "folder/": "", "late-joiner/": "" };
 const load = (name: string) => loadCluster(name, {}, createContext(files));
@@ -33,7 +34,7 @@ test.each([
   expect(await refusalOf(() => load(name))).toMatch(error);
 });
 
-test.each([
+sampleEach([
   ["late-joiner", ["late-joiner"]],
   ["servers: [4, 7]", expect.arrayContaining(["--servers", "4,7"])],
   ["{ servers: 2, timing: { tickTime: 77 } }", expect.stringContaining('"tickTime":77')],
@@ -59,7 +60,7 @@ describe("notes", () => {
   const withStep = (step: string) => `{ servers: 3, leader: 3, steps: [{ wait: 1 }, { ${step} }] }`;
   const timed = "{ servers: 3, timing: { tickTime: 500 } }";
 
-  test.each<[string, LoadOptions, object[]]>([
+  sampleEach<[string, LoadOptions, object[]]>([
     [withStep("fail: leader"), { notesRoles: true }, [{ kind: "fixed-roles" }]],
     [withStep("fail: leader"), {}, []],
     [withStep("fail: 3"), { notesRoles: true, notesDefaultStart: true }, []],

@@ -31,7 +31,7 @@ test("after an empty pipe that may be inherited, simulate runs the example with 
   });
 });
 
-test("after an empty pipe, check has its own default, and names no example", async () => {
+slowTest("after an empty pipe, check has its own default, and names no example", async () => {
   const { out, err } = await run(["check", "--wait", "all"], { stdin: "" });
   expect(out).toContain("Election among S1, S2 and S3");
   expect(err).not.toContain("five-server-restart");
@@ -65,18 +65,16 @@ sampleEach(["simulate", "explain", "compare", "check --states 99"])(
   },
 );
 
-test.each([
-  "explain --seed 1",
-  "quiz --answers a",
-  "simulate --fail 3",
-  "compare",
-])("in a loop, %s says how to leave the pipe unread, although its flags describe no cluster", async (words) => {
-  const argv = words.split(" ");
-  for (const stdin of ["2\n3\n", "b,a\n", '{"seed":2}\n']) {
-    expect((await runAndGetErrors(argv, { stdin })).at(-1)).toMatch(/such as a loop, add <\/dev\/null$/);
-    expect((await runAndGetErrors([...argv, "-"], { stdin })).join()).not.toContain("/dev/null");
-  }
-});
+sampleEach(["explain --seed 1", "quiz --answers a", "simulate --fail 3", "compare"])(
+  "in a loop, %s says how to leave the pipe unread, although its flags describe no cluster",
+  async (words) => {
+    const argv = words.split(" ");
+    for (const stdin of ["2\n3\n", "b,a\n", '{"seed":2}\n']) {
+      expect((await runAndGetErrors(argv, { stdin })).at(-1)).toMatch(/such as a loop, add <\/dev\/null$/);
+      expect((await runAndGetErrors([...argv, "-"], { stdin })).join()).not.toContain("/dev/null");
+    }
+  },
+);
 
 test.each([
   ["simulate", "servers: 3\nleader: 7\n"],

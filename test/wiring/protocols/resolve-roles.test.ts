@@ -58,7 +58,7 @@ describe("a role as a flag's value", () => {
     expect(await runLine(`simulate ${setup} ${withLeader} --json`)).toMatchObject({ code: 0, out: expected.out });
   });
 
-  test("two failures after a start in turn give three elections, and their trace can be explained", async () => {
+  slowTest("two failures after a start in turn give three elections, and their trace can be explained", async () => {
     const line = "simulate --servers 5 --start 1,2,3,4,5 --fail leader --fail leader";
     expect((await runLine(line)).out.match(/S\d(?= is elected)/g)).toEqual(["S3", "S5", "S4"]);
     const { out: stdin } = await runLine(`${line} --json`);
@@ -94,7 +94,7 @@ describe("a role as a flag's value", () => {
     expect(await runAndGetErrors(wordsOf(`simulate ${flags.trim()}`))).toEqual([expect.stringContaining(message)]);
   });
 
-  test.each(["en", "zh-CN"])("the hint in %s offers --then, which elects a leader first", async (lang) => {
+  sampleEach(["en", "zh-CN"])("the hint in %s offers --then, which elects a leader first", async (lang) => {
     const begin = `simulate --lang ${lang} --zxid 10,12,11`;
     expect((await runLine(`${begin} --fail leader`)).err).toContain("--then");
     const continued = await runLine(`${begin} --then --fail leader`);
@@ -150,7 +150,7 @@ describe("a role in a file", () => {
     expect(steps.at(-1)?.action).toEqual({ kind: "partition", groups: [[3], [1, 2]] });
   });
 
-  test("the JSON Schema accepts roles and stop", async () => {
+  slowTest("the JSON Schema accepts roles and stop", async () => {
     const schema = (await clusterJsonSchema(protocolExtensions)) as Record<string, unknown>;
     const isAccepted = (step: object) => accepts(schema, { servers: 3, steps: [step] });
     const valid = [{ stop: "leader" }, { pause: ["follower", 1] }, { start: "all" }, { partition: ["leader"] }];
@@ -230,14 +230,14 @@ describe("the leader in a sentence", () => {
 });
 
 describe("a command that runs the scenario again", () => {
-  test.each(["--why-not 2", "--what-if 2.zxid=9"])("explain %s keeps the sids, and lists them", async (question) => {
+  sampleEach(["--why-not 2", "--what-if 2.zxid=9"])("explain %s keeps the sids, and lists them", async (question) => {
     const withSids = await runLine(`explain --servers 5 --fail 5 --restart 5 ${question} --json`);
     const { code, out, err } = await runLine(`explain --servers 5 --fail leader --restart leader ${question} --json`);
     expect({ code, out }).toEqual({ code: 0, out: withSids.out });
     expect(err).toMatch(/fail leader = fail 5; restart leader = restart 5/);
   });
 
-  test.each([
+  sampleEach([
     ["--servers 3 --leader 3 --pause leader --why-not 3", false],
     ["--servers 5 --fail leader --why-not 4", false],
     ["--servers 5 --fail leader --why-not 4 --json", false],
@@ -252,7 +252,7 @@ describe("a command that runs the scenario again", () => {
     expect([code, err.includes("roles mean")]).toEqual([0, isListed]);
   });
 
-  test("compare stops each protocol's own leader", async () => {
+  slowTest("compare stops each protocol's own leader", async () => {
     const { rows } = JSON.parse((await runLine("compare --start 1,2,3,4,5 --fail leader --json")).out);
     expect(rows.map(({ lostLeader }: { lostLeader: boolean }) => lostLeader)).toEqual(Array(6).fill(true));
   });
@@ -268,7 +268,7 @@ describe("a command that runs the scenario again", () => {
 describe("a role in the library", () => {
   const scenario = { servers: 3, steps: [{ fail: "leader" }] };
 
-  test("simulate and check stay synchronous", () => {
+  slowTest("simulate and check stay synchronous", () => {
     expect(simulate(scenario).leader).toBe(2);
     expect(check(scenario)).toEqual(check({ servers: 3, steps: [{ fail: [3] }] }));
     expect(() => simulate({ ...scenario, protocol: "raft" })).toThrow(RangeError);
@@ -279,7 +279,7 @@ describe("a role in the library", () => {
     expect(header.cluster.steps.at(-1)).toEqual({ fail: [1] });
   });
 
-  test("compare and whyNot take roles", async () => {
+  slowTest("compare and whyNot take roles", async () => {
     const { rows } = JSON.parse(await compare(scenario, { protocols: "zookeeper,kafka-controller", format: "json" }));
     expect(rows.map(({ steps }: { steps?: unknown[] }) => steps?.at(-1))).toEqual([undefined, { fail: [1] }]);
     const withSids = { servers: 3, steps: [{ fail: [3] }] };

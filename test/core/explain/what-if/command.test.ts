@@ -1,6 +1,7 @@
 import { execFileSync } from "node:child_process";
 import { expect, test } from "vitest";
 import { formatWhatIfCommand } from "../../../../src/core/text/shell-quote.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 test("a plain scenario name is not quoted in the suggested command", () => {
   expect(formatWhatIfCommand(["five-server-restart"], "4.zxid=8 5.up")).toBe(
@@ -8,7 +9,7 @@ test("a plain scenario name is not quoted in the suggested command", () => {
   );
 });
 
-test.each([
+sampleEach([
   "a b.yaml",
   "it's.yaml",
   "$(date) `id` \\ * ~.yaml",

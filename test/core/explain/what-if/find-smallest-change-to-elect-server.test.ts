@@ -52,7 +52,7 @@ function check(cluster: Cluster, sid: number): boolean {
 /** Scenarios in which a server is cut off or no side has a majority, so a higher zxid or epoch cannot help it. */
 const cutOffScenarios = ["late-vote", "partition", "paused-leader", "split-in-half", "too-early"];
 
-test.each(cutOffScenarios)("in %s, some server has no winning change", (name) => {
+sampleEach(cutOffScenarios)("in %s, some server has no winning change", (name) => {
   const cluster = scenario(name);
   const { leader } = simulate(cluster);
   const apart = cluster.servers.filter(({ sid }) => findSmallestChange(makeRerunnable(cluster), sid).kind === "none");
@@ -68,12 +68,13 @@ describe.each(
 )("in %s", (name) => {
   const cluster = scenario(name);
   const { leader } = simulate(cluster);
-  test.each(
-    cluster.servers.filter(({ sid }) => sid !== leader).map(({ sid }) => sid),
-  )("server %i wins with the smallest change, and not with less", (sid) => {
-    expect(findSmallestChange(makeRerunnable(cluster), sid).kind).toBe("found");
-    check(cluster, sid);
-  });
+  sampleEach(cluster.servers.filter(({ sid }) => sid !== leader).map(({ sid }) => sid))(
+    "server %i wins with the smallest change, and not with less",
+    (sid) => {
+      expect(findSmallestChange(makeRerunnable(cluster), sid).kind).toBe("found");
+      check(cluster, sid);
+    },
+  );
 });
 
 // The expected values are derived from the election rules. In five-server-restart, S2 wins with (2, 8), S1 and S4 are
@@ -119,7 +120,7 @@ test("the winner's epoch is enough for a server whose zxid is then the better on
   expect(await smallestFor({ servers }, 1)).toBe("1.epoch=2: not [] 2");
 });
 
-test("at the highest counter the epoch is raised, and at both limits no change is found", async () => {
+slowTest("at the highest counter the epoch is raised, and at both limits no change is found", async () => {
   const all = (zxid: string) => [1, 2, 3].map((sid) => ({ sid, zxid }));
   expect(await smallestFor({ servers: all("0x7ffffffff"), epoch: 7 }, 1)).toBe("1.epoch=8: not [] 3");
   // The zxid cannot be raised any further, because a zxid of all ones means "unknown".
@@ -140,7 +141,7 @@ test("a server that starts after the leader's crash must be up from the beginnin
   expect(await smallestFor({ servers: 5, leader: 3, steps }, 5)).toBe("5.up: not [] 4");
 });
 
-test("only the servers needed for a quorum are brought up, those with worse votes first", async () => {
+slowTest("only the servers needed for a quorum are brought up, those with worse votes first", async () => {
   expect(await smallestFor({ servers: 7, steps: [{ start: [1, 7] }] }, 7)).toBe(
     "2.up 3.up: not [3.up] nobody, [2.up] nobody",
   );

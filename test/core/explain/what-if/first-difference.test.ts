@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 test("a cut is compared with the same cut, although the change removes the step before it", async () => {
   const cut = [1, 2, 3, 4].map((to) => ({ from: 5, to }));
@@ -12,7 +13,7 @@ async function compare(flags: string): Promise<string> {
   return (await run(["explain", ...flags.split(" ")])).out.replace(/\s+/g, " ");
 }
 
-test.each([
+sampleEach([
   // The change adds a first step, and removes the second.
   ["--leader 2 --fail 2 --fail 3 --what-if 3.down", /round 1 of step 1\..* S3 voted for itself.* run, S3 was down\./],
   // The added step is the one that it replaces.

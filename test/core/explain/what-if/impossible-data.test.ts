@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 
 const call = (line: string) => run(line.split(" "));
 
@@ -26,9 +27,12 @@ test("--why-not gives the initial leader the write that a follower needs", async
   expect(out).toContain("S1 would have won if it and the first leader, S3, had started with zxid 9.");
 });
 
-test("only the JSON of --why-not has a change that is impossible in a real ensemble, and it gets the note", async () => {
-  const question = "explain --servers 3 --leader 3 --zxid 8 --fail 2 --fail 1 --start 1 --why-not 1";
-  expect((await call(`${question} --json`)).err).toContain("real ensemble");
-  const { out, err } = await call(question);
-  expect(out + err).not.toMatch(/would have|real ensemble/);
-});
+slowTest(
+  "only the JSON of --why-not has a change that is impossible in a real ensemble, and it gets the note",
+  async () => {
+    const question = "explain --servers 3 --leader 3 --zxid 8 --fail 2 --fail 1 --start 1 --why-not 1";
+    expect((await call(`${question} --json`)).err).toContain("real ensemble");
+    const { out, err } = await call(question);
+    expect(out + err).not.toMatch(/would have|real ensemble/);
+  },
+);

@@ -1,7 +1,7 @@
 /** Tests that the fast search for the lowest winning zxid or epoch agrees with trying the values one by one. */
 
 import fc from "fast-check";
-import { expect, test, vi } from "vitest";
+import { expect, vi } from "vitest";
 import { findLowestZxid } from "../../../../src/core/explain/what-if/lowest-value.ts";
 import { findSmallestChange, isEndlessChase } from "../../../../src/core/explain/what-if/why-not.ts";
 import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
@@ -17,7 +17,7 @@ import { makeRerunnable, run, scenario } from "./run.ts";
 const half = fc.oneof(fc.nat(5), fc.integer({ min: 0, max: maxEpoch }), fc.constant(maxEpoch));
 const anyZxid = fc.tuple(half, half).map(([epoch, counter]) => makeZxid(epoch, counter));
 
-test("the search finds any threshold, and asks only about values that are still open", property, () => {
+slowTest("the search finds any threshold, and asks only about values that are still open", property, () => {
   fc.assert(
     fc.property(fc.uniqueArray(anyZxid, { minLength: 2, maxLength: 3 }), (zxids) => {
       const [losing = 0n, threshold = 0n, winning = threshold] = zxids.sort((a, b) => Number(a - b));
@@ -103,7 +103,7 @@ function search(cluster: Cluster, sid: number) {
   return { text, runs: counted.mock.calls.length };
 }
 
-test("the search stops raising a zxid that the winner always gets too", () => {
+slowTest("the search stops raising a zxid that the winner always gets too", () => {
   expect(search(scenario("rolling-restart"), 3)).toEqual({ text: "4.down", runs: 10 });
 });
 

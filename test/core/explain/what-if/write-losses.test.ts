@@ -5,7 +5,7 @@ import type { WhatIfData, WhyNotData } from "../../../../src/core/explain/what-i
 import type { LostWriteCounts } from "../../../../src/core/messages/election-table.en.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
-import { sampleRuns, slowTest } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 
 async function explain(flags: string): Promise<string> {
   return (await run(["explain", ...flags.split(" ")])).out.replace(/\s+/g, " ");
@@ -19,7 +19,7 @@ async function explainAsJson(flags: string) {
 /** The server misses two writes, and then meets the one server that has them. */
 const stale = (sid: number) => `--servers 3 --leader 2 --fail ${sid} --write 2 --fail 2 --restart ${sid}`;
 
-test("--why-not lets a server stay up, where a higher epoch would lose the writes that it missed", async () => {
+slowTest("--why-not lets a server stay up, where a higher epoch would lose the writes that it missed", async () => {
   const text = await explain(`${stale(3)} --why-not 3`);
   expect(text).toContain("S3 would have won if it had not failed.");
   expect(text).not.toContain("would have been lost");
@@ -27,12 +27,15 @@ test("--why-not lets a server stay up, where a higher epoch would lose the write
   expect(whyNot).toMatchObject({ loss: { criterion: "zxid" }, smallest: { text: "3.up", avoidsLoss: true } });
 });
 
-test("only the JSON of --why-not has a higher epoch that wins by losing writes, and it names the price", async () => {
-  // With the writes, S1 would still lose to the higher sid.
-  expect(await explain(`${stale(1)} --why-not 1`)).not.toContain("would have won");
-  const { whyNot } = await explainAsJson(`${stale(1)} --why-not 1`);
-  expect(whyNot.smallest).toMatchObject({ text: "1.epoch=1 2.epoch=1", lostWrites: { acknowledged: 2 } });
-});
+slowTest(
+  "only the JSON of --why-not has a higher epoch that wins by losing writes, and it names the price",
+  async () => {
+    // With the writes, S1 would still lose to the higher sid.
+    expect(await explain(`${stale(1)} --why-not 1`)).not.toContain("would have won");
+    const { whyNot } = await explainAsJson(`${stale(1)} --why-not 1`);
+    expect(whyNot.smallest).toMatchObject({ text: "1.epoch=1 2.epoch=1", lostWrites: { acknowledged: 2 } });
+  },
+);
 
 test.each([
   ["en", "In the changed run, 2 acknowledged writes would be lost. The original run keeps them."],
@@ -41,7 +44,7 @@ test.each([
   expect(await explain(`${stale(3)} --what-if 3.epoch=1,2.epoch=1 --lang ${language}`)).toContain(sentence);
 });
 
-test.each([
+sampleEach([
   ["--zxid 9,9,7 --what-if 3.epoch=1", { acknowledged: 0, possibly: 2, unacknowledged: 0 }],
   ["--zxid 9,8,8 --what-if 1.down", { acknowledged: 0, possibly: 0, unacknowledged: 1 }],
   // Only the changed run has the write with zxid 9.

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { readRunCommands } from "../../../../src/core/formats/containers/docker-commands.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 const list = "server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181";
 
@@ -35,7 +36,7 @@ test.each([
   "I used docker run, and it did not work",
 ])("%s yields no server", (text) => expect(parsePasted(text)).toEqual([]));
 
-test.each([
+sampleEach([
   "-h zk1",
   "-hzk1",
   "-p2181:2181",

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../support/tiers.ts";
 import { simulate, withColumn } from "./simulate-table.ts";
 
 describe("a cell", () => {
@@ -7,7 +8,7 @@ describe("a cell", () => {
     [header, [1, 1, "up", 20], [2, 2, "up", 7], third].map((row) => row.join(separator)).join("\n");
   const third = ["S3", "2", "up", "15"];
 
-  test.each(["@(最大)", "@ (checked)", "@ ⭐", "⭐ @", "@ ← newest"])("%s is read as @, and quoted", async (form) => {
+  sampleEach(["@(最大)", "@ (checked)", "@ ⭐", "⭐ @", "@ ← newest"])("%s is read as @, and quoted", async (form) => {
     for (const separator of [",", " | ", "   "]) {
       for (const [index, value] of third.entries()) {
         const cell = form.replace("@", value);
@@ -27,7 +28,7 @@ describe("a cell", () => {
     expect(await simulate(text)).toEqual({ leader: 2, note: expect.stringContaining("newest") });
   });
 
-  test.each([
+  sampleEach([
     withColumn("state", "✅ up", "❌ down"),
     withColumn("state", "follower", "❌ leader (down)"),
     withColumn("role,status", "follower,🟢 up", "leader,🔴 down"),
@@ -42,7 +43,7 @@ describe("a cell", () => {
     expect(await simulate(table)).toEqual({ leader: 1, note: "" });
   });
 
-  test.each([
+  sampleEach([
     "10 (hex),up",
     "8 (epoch 2),up",
     "2 (8),up",
@@ -55,7 +56,7 @@ describe("a cell", () => {
     expect((await simulate(`sid,zxid,state\n1,8,up\n2,7,up\n3,${cells}`)).leader).toBe("refused");
   });
 
-  test.each(["", "-", "N/A"])("%j among different epochs is accepted only for a server that is down", async (cell) => {
+  sampleEach(["", "-", "N/A"])("%j among different epochs is accepted only for a server that is down", async (cell) => {
     const table = `sid,zxid,epoch,state\n1,7,2,up\n2,8,1,up\n3,9,${cell},`;
     expect((await simulate(`${table}up`)).leader).toBe("refused");
     expect(await simulate(`${table}down`)).toEqual({ leader: 1, note: expect.stringContaining("assuming 2") });
@@ -67,7 +68,7 @@ describe("a cell", () => {
     expect((await simulate("sid,zxid,epoch\n1,1:8,1\n2,2:1,-\n3,1:8,1")).note).toContain("assuming 2");
   });
 
-  test.each(["-", "N/A"])("%s means unknown, and a note says what is assumed", async (unknown) => {
+  sampleEach(["-", "N/A"])("%s means unknown, and a note says what is assumed", async (unknown) => {
     for (const [heading, others, note] of [
       ["epoch", "2", "the epoch of S3 is not given; assuming 2"],
       ["state", "up", "S3 runs"],

@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { sampleEach } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 import { simulate } from "../simulate-text.ts";
 
@@ -48,7 +48,7 @@ describe("a comment below a table's header", () => {
     expect(problems).toEqual([expect.stringMatching(/^f:6:1: "S2 is slow today." is not understood/)]);
   });
 
-  test("is obeyed below very many that are not understood", async () => {
+  slowTest("is obeyed below very many that are not understood", async () => {
     const weeks = Array.from({ length: 30 }, (_, at) => `# S1 restarted in week ${at}\n`).join("");
     expect((await simulate(`${csv}${weeks}# S3 crashes\n`)).leader).toBe(2);
   });
@@ -58,7 +58,7 @@ describe("a comment below a table's header", () => {
     expect(await simulate(stdin)).toEqual({ leader: 3, err: expect.stringContaining('"# TODO add server 4"') });
   });
 
-  test("may be one of many, of which the note quotes seven", async () => {
+  slowTest("may be one of many, of which the note quotes seven", async () => {
     const stdin = csv + Array.from({ length: 30 }, (_, at) => `# S1 restarted in week ${at}\n`).join("");
     expect(await simulate(stdin)).toEqual({ leader: 3, err: expect.stringContaining('week 6" and 23 more.') });
     expect((await simulate(stdin, "--lang", "zh-CN")).err).toContain('week 6" 等 30 条');

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { sample, sampleEach } from "../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
 import { formatSteps, load, problemsOf, read } from "../../scenario/helpers.ts";
 
 type Layout = (name: string, cells: readonly string[]) => string;
@@ -42,7 +42,7 @@ async function summarize(text: string): Promise<string[]> {
 }
 
 describe.each(sample(Object.entries({ ...tables, json, yaml }), 1))("in %s", (_, layout) => {
-  test("one kind of mark among blanks means yes", async () => {
+  slowTest("one kind of mark among blanks means yes", async () => {
     for (const mark of ["x", "X", "ｘ", "*", "×", "❌", "✖️", "✔️", "●", "💀"]) {
       expect(await summarize(layout("failed", ["", "", mark])), mark).toEqual(["start 1,2"]);
       expect(await summarize(layout("宕机", [mark, "-", "否"])), mark).toEqual(["start 2,3"]);

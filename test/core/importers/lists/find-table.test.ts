@@ -1,10 +1,11 @@
 import { describe, expect, test } from "vitest";
 import { readTable } from "../../../../src/core/importers/lists/read-table.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { failure, problemsOf, read } from "../../scenario/helpers.ts";
 import { csv, yaml } from "./plain-table.ts";
 
 describe("finding the table", () => {
-  test.each([
+  sampleEach([
     ["mostly unknown headings", "sid,zxid,rack,owner,disk\n1,8,a,Ann,ssd\n2,9,b,Bo,ssd\n3,7,c,Cy,hdd\n"],
     ["many blank lines above it", `${" \n".repeat(25)}${csv}`],
     ["its header in line 20", `${"-----\n".repeat(19)}${csv}`],
@@ -66,7 +67,7 @@ describe("finding the table", () => {
   });
 
   const sidsUpTo = (count: number) => Array.from({ length: count }, (_, index) => index + 1);
-  test.each([
+  sampleEach([
     ["rows", (count: number) => `sid\tzxid\n${sidsUpTo(count).join("\n")}\nTotal\t8\n`],
     ["columns", (count: number) => `sid\t${sidsUpTo(count).join("\t")}\nzxid\t8\n`],
     ["ranges", (count: number) => `sid\tzxid\n1-1000\t8\n1001-${count}\t9\n`],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 import { csv } from "./plain-table.ts";
 
@@ -12,7 +13,7 @@ describe("a row or a sentence", () => {
     expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(`^f:3:\\d: zxid: .* found "${zxid}"$`)]);
   });
 
-  test.each([
+  sampleEach([
     ["sid,zxid\n1,8\n2,9\n3,7\n4,7\n5,7\n", "1, 2 crash"],
     ["sid,zxid,epoch\n1,8,1\n2,9,1\n3,7,1\n", "S4, S5 crash"],
     ["sid,zxid,rack\n1,8,a\n2,9,b\n3,7,c\n", "4, 5 crash"],

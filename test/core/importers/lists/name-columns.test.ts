@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { formatSteps, problemsOf, read } from "../../scenario/helpers.ts";
 import { notesOf, yaml } from "./plain-table.ts";
 import { simulate, withColumn } from "./simulate-table.ts";
@@ -8,20 +9,17 @@ describe("a heading", () => {
   const rows = "\n1,8,2,up\n2,9,1,up\n3,9,2,down\n4,7,2,up\n";
   const plain = ["myid", "zxid", "epoch", "status"];
 
-  test.each([
-    "Current @",
-    "Node @",
-    "initial_server_@",
-    "ZK @ value",
-    "节点的当前@",
-  ])("%s names the field @", async (form) => {
-    for (const [index, field] of plain.entries()) {
-      const header = plain.with(index, form.replace("@", field));
-      expect(await read(header + rows, "f"), field).toEqual(await read(plain + rows, "f"));
-    }
-  });
+  sampleEach(["Current @", "Node @", "initial_server_@", "ZK @ value", "节点的当前@"])(
+    "%s names the field @",
+    async (form) => {
+      for (const [index, field] of plain.entries()) {
+        const header = plain.with(index, form.replace("@", field));
+        expect(await read(header + rows, "f"), field).toEqual(await read(plain + rows, "f"));
+      }
+    },
+  );
 
-  test.each([
+  sampleEach([
     "Server,Last zxid,Current state\nS1,41,up\nS2,40,up\nS3,42,down",
     "myid  数据ID  运行状态\nServer1  0x6  运行中\nServer2  0x4  运行中\nServer3  0x7  离线",
     withColumn("角色,运行状态", "Follower,正常", "Leader,宕机"),
@@ -40,7 +38,7 @@ describe("a heading", () => {
     expect((await simulate("Name,id,zxid\nzk1,3,9\nzk2,2,8\nzk3,1,7")).leader).toBe(3);
   });
 
-  test.each([
+  sampleEach([
     ["Node status", "Ready", "NotReady"],
     ["Node group", "1", "2"],
     ["Current term", "spring", "autumn"],
@@ -60,7 +58,7 @@ describe("a heading", () => {
     });
   });
 
-  test.each([
+  sampleEach([
     ["Initial state", withColumn("Initial state,state", "up,follower", "down,follower")],
     ["Initial state", withColumn("Initial state,Current state", "up,looking", "down,looking")],
     ["Initial state", withColumn("Initial state,alive", "up,yes", "down,yes")],
@@ -88,7 +86,7 @@ describe("a heading", () => {
 });
 
 describe("a column with an unknown heading", () => {
-  test.each([
+  sampleEach([
     ["etat", "down"],
     ["final state", "crashed"],
     ["磁盘状态", "宕机"],
@@ -139,12 +137,12 @@ describe("the note on an ignored column", () => {
     expect((await simulate(withColumn("notes", "leader crashed", ""))).note).toContain('"notes". If');
   });
 
-  test.each(["Port", "client port", "选举端口"])("is left out for the numbers under %s", async (heading) => {
+  sampleEach(["Port", "client port", "选举端口"])("is left out for the numbers under %s", async (heading) => {
     expect(await simulate(withColumn(heading, "2181", "-"))).toEqual({ leader: 3, note: "" });
     expect((await simulate(withColumn(heading, "2181", "down"))).note).toContain("S3 runs");
   });
 
-  test.each([
+  sampleEach([
     ["服务器,启动顺序\n1,第二\n2,第一\n3,第三", "2,1,3", 2],
     ["Name,Start order\nS1,2\nS2,10\nS3,1", "3,1,2", 3],
     ["sid,zxid,start order\n2,8,3\n4,8,1\n6,8,2", "4,6,2", 6],
@@ -161,7 +159,7 @@ describe("the note on an ignored column", () => {
 });
 
 describe("the meaning of a column", () => {
-  test.each([
+  sampleEach([
     ["sid,zxid,epoch,counter\n1,8,1,3\n2,9,1,4\n", "sid,zxid,epoch\n1,8,1\n2,9,1\n", "counter"],
     ["sid,zxid,counter\n1,8,3\n2,9,4\n", "zxids: [8, 9]", "counter"],
     ["sid,zxid,term\n1,8,spring\n2,9,autumn\n", "zxids: [8, 9]", "term"],
@@ -202,7 +200,7 @@ describe("the meaning of a column", () => {
     expect(await problemsOf(text, "f")).toEqual([expect.stringContaining(problem)]);
   });
 
-  test.each([
+  sampleEach([
     ["a 1 under failed", "sid,failed\n1,0\n2,1\n3,0\n"],
     ["a 0 under alive, next to a state", "sid,state,alive\n1,up,1\n2,,0\n3,up,1\n"],
     ["a yes, next to a state", "sid,state,failed\n1,up,no\n2,,yes\n3,up,no\n"],

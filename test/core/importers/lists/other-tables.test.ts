@@ -13,7 +13,7 @@ describe("a second table", () => {
     `<table>\n${table.replace(/.+/g, (row) => `<tr><td>${row.replaceAll(",", "<td>")}`)}</table>\n`;
   const formats = [(table: string) => table, (table: string) => table.replaceAll(",", "\t"), toMarkdown, toHtml];
 
-  test.each([
+  sampleEach([
     "term,meaning\nsid,server id\nzxid,last transaction\n",
     "术语,含义\nsid,服务器编号\nzxid,事务编号\n",
     "author,date\nAnn,Monday\n",

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 
 const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 3, zxid: 7, role: observer }]\n";
@@ -16,7 +16,7 @@ const renderTable = (join: (cells: readonly string[]) => string, end = "\n") =>
   rows.map((row) => join(row) + end).join("");
 
 /** Each case is the same table, as saved by a different program or pasted by a user. */
-test.each([
+sampleEach([
   ["CSV", renderTable((cells) => cells.join(","))],
   [
     "CSV with semicolons, quotes and a byte order mark",
@@ -193,7 +193,7 @@ const layouts = [
     joinCellsWith("\t")(transposeRows(rows).sort((a, b) => Number(b[0] === "sid") - Number(a[0] === "sid"))),
 ];
 
-test("any table, in any column order and layout, gives the same cluster as YAML", async () => {
+slowTest("any table, in any column order and layout, gives the same cluster as YAML", async () => {
   // A table with one server per column needs at least two servers.
   const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 5, selector: ({ sid }) => sid });
   const columns = fc.shuffledSubarray(["sid", "zxid", "epoch", "role"] as const, { minLength: 4 });
@@ -288,7 +288,7 @@ describe("a row with an unusual cell is not read as a sentence", () => {
     expect(await read(table)).toEqual(await read(table.replaceAll(" ", "")));
   });
 
-  test.each([
+  sampleEach([
     ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash."],
     ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash"],
     ["sid host\n1 a\n2 b\n3 c\n", "S4 crashes"],

@@ -129,7 +129,7 @@ sampleEach([
   expect((await run(["simulate", "-"], { stdin })).err).toContain(`"${note}" under "note"`);
 });
 
-test.each([
+sampleEach([
   [["", "leader crashed", ""], "S3 is the leader and crashes."],
   [["", "", "down"], "S1, S2 and S3 start in turn."],
   [["", "", "宕机"], "服务器3是Leader，然后宕机了。"],
@@ -227,7 +227,7 @@ test.each([
 const clearMarks = ["note: crashed", "note: off", "failed: true", "state: down"];
 
 describe.each(sample([...clearMarks, "note: crashed at noon"], 1))("a server with %j fails only once", (mark) => {
-  test.each([
+  sampleEach([
     "fail: [3]",
     "leader: 3\nfail: S3",
     "leader: 3\nsteps: [write: 1, fail 3]",
@@ -241,7 +241,7 @@ describe.each(sample([...clearMarks, "note: crashed at noon"], 1))("a server wit
 
   const [name = "", value = ""] = mark.split(": ");
   const flagLists = ["--fail 3", "--leader 3 --write 1 --fail 3 --restart 3", "--leader 1 --down 3", "--start 1,2"];
-  test.each(flagLists)("with %s", async (flags) => {
+  sampleEach(flagLists)("with %s", async (flags) => {
     const expected = await simulate(servers(""), flags);
     expect(expected.code).toBe(0);
     expect(await simulate(servers(mark), flags)).toEqual(expected);

@@ -1,7 +1,7 @@
 import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleEach, sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 
 async function simulate(stdin: string, ...flags: string[]) {
   const { code, out, err } = await run(["simulate", "-", "--json", ...flags], { stdin });
@@ -69,7 +69,7 @@ describe("under any heading, the label", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["a state repeats a label", "server,sid,zxid,state\ns1,1,7,\ns2,2,8,\ns3 (down),3,9,down", 2],
   ["the cell of the sid names the leader", "server,zxid\nS1 (leader),8\nS2,8\nS3,8", 1],
   ["all names share a word", "server,zxid\noffline store 1,9\noffline store 2,8\noffline store 3,8", 1],
@@ -85,7 +85,7 @@ test.each([
   expect(await simulate(table)).toMatchObject({ leader, note: "" });
 });
 
-test.each([
+sampleEach([
   ["server,sid,zxid,state\ns1,1,7,up\ns2,2,8,up\ns3 (down),3,9,up", 3, '"s3 (down)"'],
   [",sid,zxid\n,1,8\n,2,8\nx,3,9", 3, '"x"'],
   [",zk1,zk2,zk3\nmyid,3,2,1\nzxid,9,8,8", 3, "zk1 and zk3 are called S3 and S1"],
@@ -130,17 +130,15 @@ test.each([
 describe("a table of hosts", () => {
   const rows = ["zk-a,192.168.100.103,1", "zk-b,192.168.100.102,2", "zk-c,192.168.100.101,3"];
 
-  test.each([
-    "host,IP,myid",
-    "Hostname,IP Address,sid",
-    "主机名,IP地址,myid",
-    "主机名,服务器IP,myid的值",
-  ])("runs under %s", async (header) => {
-    const lines = [header, ...rows];
-    expect(await simulate(lines.join("\n"), "--start", "1,2,3")).toMatchObject({ leader: 2, note: "" });
-    const withRoles = ["role", "leader", "follower", "follower"].map((role, index) => `${lines[index]},${role}`);
-    expect(await simulate(withRoles.join("\n"))).toMatchObject({ leader: 1, note: "" });
-  });
+  sampleEach(["host,IP,myid", "Hostname,IP Address,sid", "主机名,IP地址,myid", "主机名,服务器IP,myid的值"])(
+    "runs under %s",
+    async (header) => {
+      const lines = [header, ...rows];
+      expect(await simulate(lines.join("\n"), "--start", "1,2,3")).toMatchObject({ leader: 2, note: "" });
+      const withRoles = ["role", "leader", "follower", "follower"].map((role, index) => `${lines[index]},${role}`);
+      expect(await simulate(withRoles.join("\n"))).toMatchObject({ leader: 1, note: "" });
+    },
+  );
 
   test("never has addresses as its zxids", async () => {
     expect((await simulate(["host,endpoint,myid", ...rows].join("\n"))).leader).toBe(3);
@@ -172,7 +170,7 @@ describe("servers that --servers adds to a table", () => {
   });
 });
 
-test("text that is added to any cell is obeyed, quoted or refused, and loses no server", async () => {
+slowTest("text that is added to any cell is obeyed, quoted or refused, and loses no server", async () => {
   const otherColumns = [
     ["server", "server1", "server2", "server3"],
     ["节点", "节点1", "节点2", "节点3"],
@@ -227,13 +225,10 @@ test("text that is added to any cell is obeyed, quoted or refused, and loses no 
   await fc.assert(law, sampleRuns(1000));
 });
 
-test.each([
-  "**S3** (leader)",
-  "*S3* (leader)",
-  "`S3` (leader)",
-  "__S3__（leader）",
-  "**S3 (leader)**",
-])("%s in a table is the leader", async (cell) => {
-  const stdin = `| Server | zxid |\n|--|--|\n| S1 | 9 |\n| S2 | 8 |\n| ${cell} | 9 |\n`;
-  expect((await run(["simulate", "-", "--fail", "leader"], { stdin })).out).toContain("Leader S3 fails");
-});
+sampleEach(["**S3** (leader)", "*S3* (leader)", "`S3` (leader)", "__S3__（leader）", "**S3 (leader)**"])(
+  "%s in a table is the leader",
+  async (cell) => {
+    const stdin = `| Server | zxid |\n|--|--|\n| S1 | 9 |\n| S2 | 8 |\n| ${cell} | 9 |\n`;
+    expect((await run(["simulate", "-", "--fail", "leader"], { stdin })).out).toContain("Leader S3 fails");
+  },
+);

@@ -2,7 +2,7 @@ import fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readServerList } from "../../../../src/core/importers/lists/server-list.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns } from "../../../support/tiers.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
 
 const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4, zxid: 7 }]\n";
@@ -10,7 +10,7 @@ const withEpochs =
   "servers: [{ sid: 1, zxid: 8, epoch: 1 }, { sid: 2, zxid: 8, epoch: 1 }, { sid: 4, zxid: 7, epoch: 1 }]\n";
 
 /** Each case has one server per line. */
-test.each([
+sampleEach([
   ["SID=1 ZXID=8\nSID=2 ZXID=8\nSID=4 ZXID=7\n", plain],
   ["myid: 1, zxid: 0x8\nmyid: 2, zxid: 0x8\nmyid: 4, zxid: 0x7\n", plain],
   ["服务器1，zxid=8\n服务器2，zxid=8\n\n服务器4，zxid=7\n", plain],
@@ -52,7 +52,7 @@ test("errors have a line number, and unparsed text is rejected", async () => {
 });
 
 /** Each case is the same list, as it appears in articles and chats. */
-test.each([
+sampleEach([
   "S1 (1, 8), S2 (2, 8) and S4 (4, 0x7)",
   "第一次投票：\nServer1：（1，8）\nServer2：（2，8）\nServer4：（4，7）\n",
   "myid=1 zxid=0x8\nmyid=2 zxid=0x8\nmyid=4 zxid=0x7\n",
@@ -106,7 +106,7 @@ test("any servers with any separator keep their sids and zxids", async () => {
 /** The expected scenario for the cases below: leader S3 and S5 crash. */
 const scenarioWithCrashes =
   "servers: [{sid: 1, zxid: 8}, {sid: 2, zxid: 8}, {sid: 3, zxid: 8}, {sid: 5, zxid: 7}]\nleader: 3\nsteps: [{fail: [3, 5]}]\n";
-test.each([
+sampleEach([
   "myid=1 zxid=8 ; myid=2 zxid=8 ; myid=3 zxid=8 leader down; myid=5 zxid=7 down\n",
   "sid=1, zxid=8, sid=2, zxid=8, sid=3, zxid=8, leader, down, sid=5, zxid=7, down",
   "sid=1 zxid=8 state=up, sid=2 zxid=8 state=up, sid=3 zxid=8 state=leader (crashed), sid=5 zxid=7 state=down",
@@ -135,7 +135,7 @@ test.each([
 const yaml = "zxids: [8, 9, 7]";
 
 describe("a list of servers", () => {
-  test.each([
+  sampleEach([
     ["S1:8 S2:9 S3:7", yaml],
     ["zk1 0x8\nzk2 0x9\nzk3 0x7", yaml],
     ["zxid 8 sid 1\nzxid 9 sid 2\nzxid 7 sid 3", yaml],
@@ -151,7 +151,7 @@ describe("a list of servers", () => {
     expect(await read(text)).toEqual(await read(meant));
   });
 
-  test.each([
+  sampleEach([
     ["zk7 myid=1 zxid=8\nzk8 myid=2 zxid=9", "zk7 and zk8"],
     ["zk7 myid=1\nzk8 myid=2 zxid=9", "zk7 and zk8"],
     ["A (1, 8)\nB (2, 9)", "A and B"],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../support/tiers.ts";
 import { formatSteps, problemsOf, read } from "../../scenario/helpers.ts";
 import { csv, notesOf } from "./plain-table.ts";
 
@@ -31,7 +32,7 @@ describe("text around the table", () => {
     expect(await notesOf(`${csv}# Who wins?\n`)).not.toContain("ignoring");
   });
 
-  test.each([
+  sampleEach([
     "what,who\nbackup,server B\n",
     "when,what\nnoon,reboot\n",
     "| when | what |\n| noon | The leader crashes. |\n",

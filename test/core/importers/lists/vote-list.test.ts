@@ -1,12 +1,13 @@
 import { describe, expect, test } from "vitest";
 import { readVoteList } from "../../../../src/core/importers/lists/vote-list.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { failure, problemsOf, read } from "../../scenario/helpers.ts";
 
 const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4, zxid: 7 }]\n";
 const withEpochs = `epoch: 1\n${plain}`;
 
 /** Each case is a list of votes, as it appears in articles and chats. */
-test.each([
+sampleEach([
   ["(1,8,1) (1,8,2) (1,7,4)", withEpochs],
   ["(1，8，1）\n（2，8，1）\n（4，7，1）", withEpochs],
   ["(1, 8)，(2, 8)， (4, 7)", plain],
@@ -53,15 +54,12 @@ test.each([
   expect(await problemsOf(text, "f")).toHaveLength(1);
 });
 
-test.each([
-  "last txn",
-  "最大事务编号",
-  "latest transaction id",
-  "最新的ZXID值",
-  "Last zxid",
-])("a column named %s holds the zxids", async (name) => {
-  expect(await read(`sid,${name}\n1,8\n2,8\n4,7\n`)).toEqual(await read(plain));
-});
+sampleEach(["last txn", "最大事务编号", "latest transaction id", "最新的ZXID值", "Last zxid"])(
+  "a column named %s holds the zxids",
+  async (name) => {
+    expect(await read(`sid,${name}\n1,8\n2,8\n4,7\n`)).toEqual(await read(plain));
+  },
+);
 
 test("an unknown numeric column is rejected if the table has no zxid column", async () => {
   expect(await problemsOf("sid,data\n1,8\n2,7\n", "f")).toEqual([

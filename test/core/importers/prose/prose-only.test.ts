@@ -6,7 +6,7 @@ import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
 import { leaderOf } from "./sample-texts.ts";
 
-test.each([
+sampleEach([
   [
     "Three servers. The leader is server 3. When it crashes, server 1 has zxid 5 and server 2 has zxid 4. Who is elected?",
     "zk-elect simulate --servers 3 --zxid 5,4,- --leader 3 --fail 3",
@@ -22,11 +22,14 @@ test.each([
     "zk-elect simulate --servers 3 --start 1,2,3",
     2,
   ],
-])("the events are simulated in order, and the first note shows how the text was read: %s", async (stdin, flags, leader) => {
-  const { out, err } = await run(["simulate", "-", "--json"], { stdin });
-  expect(err.split("\n")[0]).toBe(`zk-elect: note: your text was understood as: ${flags}`);
-  expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(leader);
-});
+])(
+  "the events are simulated in order, and the first note shows how the text was read: %s",
+  async (stdin, flags, leader) => {
+    const { out, err } = await run(["simulate", "-", "--json"], { stdin });
+    expect(err.split("\n")[0]).toBe(`zk-elect: note: your text was understood as: ${flags}`);
+    expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(leader);
+  },
+);
 
 sampleEach([
   [

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
 import { flagsOf } from "../helpers.ts";
 
@@ -9,7 +10,7 @@ async function findBlamedWord(text: string): Promise<string | undefined> {
   return /reword it \(the word "(.*?)" is unknown\)/.exec(problem ?? "")?.[1];
 }
 
-test.each([
+sampleEach([
   ["3个节点，3号是leader，运维手动停掉3号。", "手动"],
   ["3個節點，3號是leader，手動停掉3號。", "手動"],
   ["Five servers, S3 leads. Sadly, S3 rarely crashes.", "rarely"],
@@ -19,7 +20,7 @@ test.each([
   expect(await flagsOf(text.replace(word, ""))).toMatch(/--fail 3$/);
 });
 
-test.each([
+sampleEach([
   ["Five servers, S3 leads. S2 immediately Explodes.", "Explodes"],
   ["3个节点，3号是leader，3号掉线。", "掉线"],
   ["3个节点，3号是leader，3号突然内存溢出。", "内存溢出"],
@@ -31,7 +32,7 @@ test.each([
   expect(await findBlamedWord(text)).toBe(word);
 });
 
-test.each([
+sampleEach([
   "Three servers. S3 is the leader, a client writes twice, and then S3 crashes.",
   "Three servers. S3 is the leader. S1 or S2 crashes.",
   "三台服务器，3号是leader，过了一些时间3号宕机。",

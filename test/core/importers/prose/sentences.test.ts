@@ -38,7 +38,7 @@ test.each([
   expect(await problemsOf(`${table}\n${event}`, "f")).toHaveLength(1);
 });
 
-test("a text with more than 200 statements is rejected", async () => {
+slowTest("a text with more than 200 statements is rejected", async () => {
   const story = Array.from({ length: 101 }, () => "S3 fails.\nS3 restarts.").join("\n");
   const problem = "has more than 200 statements about the servers";
   expect(await problemsOf(`${table}S3 is the leader.\n${story}`, "f")).toEqual([expect.stringContaining(problem)]);

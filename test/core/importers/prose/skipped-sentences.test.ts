@@ -4,7 +4,7 @@ import { InputError } from "../../../../src/core/errors/input-error.ts";
 import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
 import { findNotice } from "../../../../src/core/scenario/model/import-notice.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
 import { flagsOf } from "../helpers.ts";
 
@@ -55,7 +55,7 @@ const chineseEvent = combine(
   ["。", "后，剩下的服务器重新选举。", "时，集群可以继续工作。"],
 );
 
-test("a sentence about an event changes the command, is quoted in a note, or is refused", async () => {
+slowTest("a sentence about an event changes the command, is quoted in a note, or is refused", async () => {
   const property = fc.asyncProperty(
     fc.constantFrom(...stories),
     fc.oneof(englishEvent, chineseEvent),
@@ -103,7 +103,7 @@ test.each([
   expect(await notesOn(text)).toEqual([expect.stringContaining(`for "${clause}";`)]);
 });
 
-test.each([
+sampleEach([
   ["Three servers. S1 starts, but it cannot reach a majority. S2 starts.", "--servers 3 --start 1,2"],
   ["Three servers. S1 starts but cannot reach a quorum.", "--servers 3 --start 1"],
   ["Four servers. S1 starts. S2 starts but cannot reach a majority.", "--servers 4 --start 1,2"],
@@ -238,7 +238,7 @@ test.each([
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
 });
 
-test.each([
+sampleEach([
   ["Five servers. The last two crash.", "--servers 5 --fail 4,5"],
   ["Five servers start one by one. The last one crashes.", "--servers 5 --start 1,2,3,4,5 --fail 5"],
   ["Five servers. S2 is the first server to crash.", "--servers 5 --fail 2"],

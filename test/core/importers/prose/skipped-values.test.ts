@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 async function notesOn(stdin: string, ...options: string[]): Promise<string[]> {
   const { code, err } = await run(["simulate", "-", ...options], { stdin });
@@ -9,7 +10,7 @@ async function notesOn(stdin: string, ...options: string[]): Promise<string[]> {
 
 const led = "Five servers. S3 is the leader.";
 
-test.each([
+sampleEach([
   ["S3 pauses for 100 ms and resumes.", '"100 ms"'],
   ["S3 is cut off for 2 seconds. The network heals.", '"2 seconds"'],
   ["S3 crashes. 10 ms later S5 crashes. Who leads after 1 s?", '"10 ms later" and "after 1 s"'],
@@ -23,7 +24,7 @@ test("a version is no duration", async () => {
   expect(await notesOn("Five servers run ZooKeeper 3.8. S3 is the leader. S3 pauses.")).toEqual([]);
 });
 
-test.each(["en", "zh-CN"])("the steps that the note shows keep the leader through a short pause: %s", async (lang) => {
+sampleEach(["en", "zh-CN"])("the steps that the note shows keep the leader through a short pause: %s", async (lang) => {
   const [note = ""] = await notesOn(`${led} S3 pauses for 100 ms and resumes.`, "--lang", lang);
   const stdin = `servers: 5\nleader: 3\nsteps: ${/\[.*\]/.exec(note)}`;
   expect((await run(["simulate", "-"], { stdin })).out).toContain("S3 stays the leader");
@@ -37,7 +38,7 @@ const tables = [
   "<table><tr><th>sid<th>zxid<tr><td>1<td>30<tr><td>2<td>31<tr><td>3<td>29</table>\n",
 ];
 
-test.each([
+sampleEach([
   ["Suppose the zxid of server 3 is 33.", "--zxid"],
   ["Who wins if S3 has epoch 2?", "--epoch"],
   ["假设3号的zxid是33呢？", "--zxid"],
@@ -55,7 +56,7 @@ test("the flag that the note names replaces the table's values", async () => {
   expect(out).toContain("S3 becomes the leader");
 });
 
-test.each([
+sampleEach([
   "Server 1 has zxid 30.",
   "zxid分别是30、31、29。",
   // The epoch is a part of the zxid.

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { flagsOf } from "../helpers.ts";
 
 const sizes = {
@@ -11,7 +12,7 @@ const starts = {
   zh: ["依次启动服务器1、服务器2、服务器3", "1号、2号、3号依次启动", "启动顺序是1、2、3"],
 };
 
-test.each([
+sampleEach([
   ["en", [", ", ". "]],
   ["zh", ["，", "。"]],
 ] as const)("a stated size is the size that runs, whatever follows it: %s", async (language, marks) => {

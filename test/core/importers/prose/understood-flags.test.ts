@@ -1,9 +1,10 @@
 import { expect, test } from "vitest";
 import { flagExample } from "../../../../src/core/errors/error-catalog.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
 
-test.each([
+sampleEach([
   ["配置了三台服务器。3号一直没启动。只启动了1号和2号，谁是leader？", "只启动了1号和2号", "--servers 3 --start 1+2"],
   [
     "Three servers. Server 1 starts with zxid 9. Then server 2 starts with zxid 5. Who is the leader?",
@@ -35,13 +36,16 @@ test.each([
   ["sid,zxid\n1,8\n2,9\n3,9\nS4 crashes twice.", "S4 crashes twice", "--servers 3 --zxid 8,9,9"],
   ["Three servers. S3 starts. S2 crashes. S3 explodes.", "S3 explodes", "--servers 3 --start 3"],
   ["Three servers. The leader crashes. S3 explodes.", "S3 explodes", "--servers 3 --fail leader"],
-])("the error quotes the part that is not understood, and shows the flags for the text before it: %s", async (stdin, part, flags) => {
-  const { code, out, err } = await run(["simulate", "-"], { stdin });
-  expect({ code, out }).toEqual({ code: 2, out: "" });
-  expect(err).toContain(part);
-  expect(err).toContain(`Understood so far: zk-elect simulate ${flags}\n`);
-  expect((await run(["simulate", ...flags.split(" ")])).err).not.toMatch(/^zk-elect: (?!note)/m);
-});
+])(
+  "the error quotes the part that is not understood, and shows the flags for the text before it: %s",
+  async (stdin, part, flags) => {
+    const { code, out, err } = await run(["simulate", "-"], { stdin });
+    expect({ code, out }).toEqual({ code: 2, out: "" });
+    expect(err).toContain(part);
+    expect(err).toContain(`Understood so far: zk-elect simulate ${flags}\n`);
+    expect((await run(["simulate", ...flags.split(" ")])).err).not.toMatch(/^zk-elect: (?!note)/m);
+  },
+);
 
 test.each([
   "3 voters and 2 observers",

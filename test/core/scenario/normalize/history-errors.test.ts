@@ -4,6 +4,7 @@ import { applyFlags, type ScenarioFlags } from "../../../../src/core/scenario/fl
 import { planSteps } from "../../../../src/core/scenario/plan/plan-steps.ts";
 import { parseChanges } from "../../../../src/core/scenario/what-if.ts";
 import { applyChanges, normalize } from "../../../../src/wiring/protocols/parse-scenario.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { failure, problemsOf, read } from "../helpers.ts";
 
 /** Invalid YAML scenarios, each with all its expected errors (without the file name). */
@@ -120,7 +121,7 @@ test("an empty log means that the snapshot has all of the server's data", async 
   ]);
 });
 
-test("a log may have at most 10,000 entries", async () => {
+slowTest("a log may have at most 10,000 entries", async () => {
   const log = (length: number) => `servers: [{ sid: 1, log: [${Array.from({ length }, (_, index) => index + 1)}] }]`;
   expect((await read(log(10_000))).servers[0]?.zxid).toBe(10_000n);
   expect(await problemsOf(log(10_001), "c.yaml")).toEqual([

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { checkShape } from "../../../../src/core/scenario/schema/validate-against-schema.ts";
 import { switchProtocol } from "../../../../src/wiring/protocols/parse-scenario.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { faultsOf, formatSteps, load, problemsOf, read } from "../helpers.ts";
 
 /** Each item holds the fields of one server. */
@@ -11,9 +12,12 @@ const three = "servers: 3\n";
 const led = `${three}leader: 3\n`;
 
 function testFaults(cases: readonly (readonly [text: string, ...faults: string[]])[]): void {
-  test.each(cases.map(([text, ...faults]) => [text, faults] as const))("%j has the errors %j", async (text, faults) => {
-    expect(await faultsOf(() => read(text))).toEqual(faults);
-  });
+  sampleEach(cases.map(([text, ...faults]) => [text, faults] as const))(
+    "%j has the errors %j",
+    async (text, faults) => {
+      expect(await faultsOf(() => read(text))).toEqual(faults);
+    },
+  );
 }
 
 describe("disks", () => {

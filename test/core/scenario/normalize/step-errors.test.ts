@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf } from "../helpers.ts";
 
 /** YAML scenarios with invalid steps, each with all its expected errors (without the file name). */
@@ -151,6 +152,6 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
   },
 };
 
-test.each(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
+sampleEach(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
   expect(await problemsOf(text, "c.yaml")).toEqual(problems.map((problem) => `c.yaml:${problem}`));
 });

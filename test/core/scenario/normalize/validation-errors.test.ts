@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../support/tiers.ts";
 import { scenarioAdvice } from "../field-advice.ts";
 import { problemsOf } from "../helpers.ts";
 
@@ -228,7 +229,7 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
 };
 
 describe("problems in YAML", () => {
-  test.each(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
+  sampleEach(Object.entries(cases))("reports %s", async (_, { text, problems }) => {
     expect(await problemsOf(text, "c.yaml")).toEqual(problems.map((problem) => `c.yaml:${problem}`));
   });
 

@@ -6,12 +6,12 @@ import { simulate } from "../../../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../../../src/core/simulation/trace-header.ts";
 import type { CommitEvent } from "../../../../src/core/trace/format/events.ts";
 import { property } from "../../../support/property-runs.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleRuns, slowTest } from "../../../support/tiers.ts";
 import { verifierOf } from "../arbitrary.ts";
 import { type ZabRun, zabRun } from "./arbitrary.ts";
 import { ZabCheck } from "./check.ts";
 
-test(
+slowTest(
   "no committed transaction is lost, and every server gets its data as a real ZooKeeper server would",
   property,
   () => {

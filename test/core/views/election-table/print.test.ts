@@ -4,6 +4,7 @@ import type { TracePrinter } from "../../../../src/core/protocol-service.ts";
 import { plainStyle } from "../../../../src/core/render/style.ts";
 import type { AnyLine } from "../../../../src/core/trace/format/protocol-events.ts";
 import { collectView, createElectionTablePrinter } from "../../../../src/core/views/election-table/print.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { type Ensemble, traceOf } from "../scripted-trace.ts";
 
 function print<Output>(printer: TracePrinter<Output>, script: string, ensemble?: Ensemble): Output | undefined {
@@ -21,7 +22,7 @@ test("a collected view has only the selected events, and each keeps its line in 
   expect(print(printer, "S1 starts; S2 starts")).toEqual(["vote 3", "vote 5"]);
 });
 
-test("a table of more steps than fit on a screen has a row for each only with --full", () => {
+slowTest("a table of more steps than fit on a screen has a row for each only with --full", () => {
   const countRows = (full?: true) => {
     const printer = createElectionTablePrinter({ format: "table", full }, "table", plainStyle);
     return print(printer, 'step {"heal":true};'.repeat(40), { leader: 3 })?.match(/heals/g)?.length;

@@ -13,7 +13,7 @@ import { renderSlide } from "../../../../src/core/views/election-table/outputs/s
 import { renderElectionTable } from "../../../../src/core/views/election-table/render.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
-import { sample, sampleRuns } from "../../../support/tiers.ts";
+import { sample, sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import { linesOf } from "../../explain/build-trace.ts";
 import { zookeeperScenarios } from "../../scenario/zookeeper-scenarios.ts";
 import { runOf } from "../../simulation/arbitrary.ts";
@@ -34,7 +34,7 @@ function toTrace(lines: readonly TraceLine[]): Trace {
   };
 }
 
-test("a single step is described as if the scenario ended with it", property, () => {
+slowTest("a single step is described as if the scenario ended with it", property, () => {
   const toldOf = (cluster: Cluster, step: number) => {
     const reported = { messages, signs: symbolsFor(false), title: "The whole story", step };
     return renderElectionTable(new TraceView(toTrace(linesOf(cluster))), reported).filter(
@@ -58,7 +58,7 @@ test("a single step is described as if the scenario ended with it", property, ()
   expect(compared).toBeGreaterThan(0);
 });
 
-test("a single step omits the title and the writes and outages of other steps, in every format", async () => {
+slowTest("a single step omits the title and the writes and outages of other steps, in every format", async () => {
   const first = await runCommand("simulate deposed-leader --step 1");
   expect(first).toContain("Only S3 gets 2 writes: S3 stays the leader.");
   expect(first).not.toMatch(/deletes|could not|S5 becomes/);
@@ -94,7 +94,7 @@ async function runCommand(commandLine: string, files: Record<string, string> = {
   return out;
 }
 
-test("each side of a split network has its own count, and the highest comes first", async () => {
+slowTest("each side of a split network has its own count, and the highest comes first", async () => {
   const split = "simulate --servers 5 --leader 5 --partition";
   expect(await runCommand(`${split} 1,2,3/4,5`)).toContain("S3: 3 ✔, S5: 2");
   expect(await runCommand(`${split} 4,5/1,2,3`)).toContain("S3: 3 ✔, S5: 2");
@@ -102,7 +102,7 @@ test("each side of a split network has its own count, and the highest comes firs
   expect(await runCommand(`${split} 1,2/4,5/3`)).toContain("S2: 2");
 });
 
-test("the legend uses the winner's vote, and the election table explains why a better vote lost", async () => {
+slowTest("the legend uses the winner's vote, and the election table explains why a better vote lost", async () => {
   const split = await runCommand("simulate partition");
   expect(split).toContain("(5, 8) is a vote for S5");
   expect(split).toContain("Why not S2, whose zxid was higher? It was cut off");
@@ -117,7 +117,7 @@ test("the legend uses the winner's vote, and the election table explains why a b
   expect(weights).toContain("Why not S3, whose sid is higher? Its weight is 0");
 });
 
-test("if nothing was written, no write is called newer", async () => {
+slowTest("if nothing was written, no write is called newer", async () => {
   for (const command of ["simulate", "explain"]) {
     const text = (await runCommand(`${command} --servers 5 --start 5,4,3,2,1 --fail 5`)).replace(/\s+/g, " ");
     expect(text).not.toMatch(/newest|: newer|newer (write|data)/);
@@ -139,14 +139,14 @@ test("the election table shows the deciding epochs even if its columns are narro
   expect(short).toContain('"S7" means a vote for S7');
 });
 
-test.each([7, 8, 9])("%i servers that start one by one fit in one election table", async (count) => {
+sampleEach([7, 8, 9])("%i servers that start one by one fit in one election table", async (count) => {
   const sids = Array.from({ length: count }, (_, at) => at + 1);
   const text = await runCommand(`simulate --servers ${count} --start ${sids}`);
   expect(text.match(/ votes$/gm)).toHaveLength(1);
   expect(text.split("\n").filter((line) => line.length > 80)).toEqual([]);
 });
 
-test("no leader is said to have served in epoch 0", async () => {
+slowTest("no leader is said to have served in epoch 0", async () => {
   const led = "simulate --servers 5 --leader 3 --zxid 8 --fail 3";
   const text = await runCommand(`${led} --write 2`);
   expect(text.replace(/\s+/g, " ")).toContain("A zxid without a colon is from an earlier epoch");
@@ -171,7 +171,7 @@ test("narrow columns do not break the words of a row label", async () => {
   expect(text).toContain("第 2 轮交换");
 });
 
-test("the step in which a server returns explains why it does not lead", async () => {
+slowTest("the step in which a server returns explains why it does not lead", async () => {
   const text = async (words: string) => (await runCommand(words)).replace(/\s+/g, " ");
   const again = "simulate --servers 3 --leader 1 --fail 1 --restart 1";
   expect(await text(again)).toContain("Why does S1 not lead again? It came back after S3 was elected");
@@ -180,15 +180,18 @@ test("the step in which a server returns explains why it does not lead", async (
   expect(other).toContain("Why not S5, whose sid is higher? It came back after S4 was elected");
 });
 
-test("two LEADING servers are reported in every language, and a leader that does not serve is in parentheses", async () => {
-  const command = "simulate --servers 3 --latency 1-600 --seed 53";
-  const text = await runCommand(command);
-  expect(text).toMatch(/S3 is elected +\(1, 0\) +\(LEADING\) +\(LEADING\)/);
-  expect(text).toContain("S2 and S3 were LEADING at the same time for 19.6 s.");
-  expect(await runCommand(`${command} -f svg`)).toContain("S2 and S3 were LEADING at the same time");
-  expect(await runCommand(`${command} --lang zh-CN`)).toContain("S2、S3 曾同时处于 LEADING 状态");
-  expect(await runCommand(`${command} --lang zh-TW`)).toContain("S2、S3 曾同時處於 LEADING 狀態");
-});
+slowTest(
+  "two LEADING servers are reported in every language, and a leader that does not serve is in parentheses",
+  async () => {
+    const command = "simulate --servers 3 --latency 1-600 --seed 53";
+    const text = await runCommand(command);
+    expect(text).toMatch(/S3 is elected +\(1, 0\) +\(LEADING\) +\(LEADING\)/);
+    expect(text).toContain("S2 and S3 were LEADING at the same time for 19.6 s.");
+    expect(await runCommand(`${command} -f svg`)).toContain("S2 and S3 were LEADING at the same time");
+    expect(await runCommand(`${command} --lang zh-CN`)).toContain("S2、S3 曾同时处于 LEADING 状态");
+    expect(await runCommand(`${command} --lang zh-TW`)).toContain("S2、S3 曾同時處於 LEADING 狀態");
+  },
+);
 
 test("a lost write is not blamed on a crash that the scenario does not have", async () => {
   const text = await runCommand("simulate --servers 5 --zxid 8,8,8,7,7 --epoch 1,1,1,2,1 --leader 3 --fail 3,5");

@@ -1,6 +1,7 @@
 /** Tests the election table and the short explanation of runs with several steps. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { readPageData } from "../../../teaching/page/page-data.ts";
 
 async function print(command: string): Promise<string> {
@@ -16,7 +17,7 @@ async function printRows(flags: string): Promise<string[]> {
 
 const returning = "--servers 3 --leader 3 --write 3 --fail 3 --wipe 3 --restart 3";
 
-test("a returning server takes two rows, and the leader and its follower count for the leader", async () => {
+slowTest("a returning server takes two rows, and the leader and its follower count for the leader", async () => {
   expect((await printRows(returning)).slice(-2)).toEqual([
     "4. S3 is back FOLLOWING LEADING (3, 0) S2: 2, S3: 1",
     "S3 joins S2 FOLLOWING LEADING FOLLOWING",

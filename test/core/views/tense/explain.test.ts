@@ -1,6 +1,7 @@
 /** `explain` says when something held. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 async function explain(flags: string, files = {}): Promise<string> {
   return (await run(["explain", ...flags.split(" ")], { files })).out.replace(/\s+/g, " ");
@@ -42,12 +43,15 @@ function logWithVoteAt(second: number): string {
   return lines.toSpliced(second < 12 ? 1 : 3, 0, line(second, voteOfS3)).join("");
 }
 
-test.each([
+sampleEach([
   ["", 11, /A vote arrives from S3.* S1 finishes starting and becomes LOOKING/],
   [" --full", 11, /A vote arrives from S3.* S1 finishes starting and goes LOOKING/],
   [" --lang zh", 11, /收到 S3 .*S1 启动完毕/],
   ["", 13, /S1 starts and becomes LOOKING.* A vote arrives from S3/],
   [" --full", 13, /S1 starts and goes LOOKING.* A vote arrives from S3/],
-])("in a single log, no vote arrives before its receiver starts:%s, vote in second %i", async (options, second, order) => {
-  expect(await explain(`zookeeper.log${options}`, { "zookeeper.log": logWithVoteAt(second) })).toMatch(order);
-});
+])(
+  "in a single log, no vote arrives before its receiver starts:%s, vote in second %i",
+  async (options, second, order) => {
+    expect(await explain(`zookeeper.log${options}`, { "zookeeper.log": logWithVoteAt(second) })).toMatch(order);
+  },
+);

@@ -1,6 +1,7 @@
 /** The tense of each kind of note, also of those that random stories do not reach, and how many notes there are. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { readPageData } from "../../../teaching/page/page-data.ts";
 
 async function print(flags: string, stdin?: string): Promise<string> {
@@ -9,7 +10,7 @@ async function print(flags: string, stdin?: string): Promise<string> {
 
 const flat = (text: string) => text.replace(/\s+/g, " ");
 
-test.each([
+sampleEach([
   [
     "--servers 3 --leader 1 --fail 2",
     "S1 still has a quorum (2 of 3), so it stays",
@@ -30,7 +31,7 @@ test.each([
   expect(later).not.toContain(present);
 });
 
-test.each([
+sampleEach([
   [
     "--servers 3 --leader 1 --partition 2",
     "--heal",
@@ -38,13 +39,16 @@ test.each([
     "S2 stayed LOOKING: it could not reach",
   ],
   ["--zxid 4:9,0,0 --start 2+3,1", "--fail 1", "it has accepted a higher epoch", "it had accepted a higher epoch"],
-])("a server that is stuck after %s is so at the last step, unless that is %s", async (flags, remedy, present, past) => {
-  const [, lastNotes] = flat(await print(`${flags} --then --write 1 --write 1`)).split(/.*Step \d/);
-  expect(lastNotes).toContain(present);
-  const ended = flat(await print(`${flags} --then ${remedy}`));
-  expect(ended).toContain(past);
-  expect(ended).not.toContain(present);
-});
+])(
+  "a server that is stuck after %s is so at the last step, unless that is %s",
+  async (flags, remedy, present, past) => {
+    const [, lastNotes] = flat(await print(`${flags} --then --write 1 --write 1`)).split(/.*Step \d/);
+    expect(lastNotes).toContain(present);
+    const ended = flat(await print(`${flags} --then ${remedy}`));
+    expect(ended).toContain(past);
+    expect(ended).not.toContain(present);
+  },
+);
 
 test("a server that is cut off twice has a past note for the first time, and a present note at the end", async () => {
   const table = flat(await print("--servers 3 --leader 1 --partition 2 --heal --partition 2 --write 1"));
@@ -58,7 +62,7 @@ test("two leaders of an earlier step are in the present tense if both still lead
   expect(table).toContain("Step 2 S2 and S3 are LEADING at the same time.");
 });
 
-test.each([
+sampleEach([
   ["en", "This repeated every 604 ms: S2 counted enough votes for S3, but S3 itself received too few votes"],
   ["zh", "当时每隔 604 ms"],
 ])("elections that repeat until a later step are not said to repeat forever: %s", async (language, note) => {
@@ -77,14 +81,14 @@ test("one step and the page show a note when its step is the present", async () 
 
 const notesOf = (table: string) => table.split("\n\n").slice(2).join("\n").trimEnd().split("\n");
 
-test("a healed partition has eight lines of notes, and --full adds the lessons", async () => {
+slowTest("a healed partition has eight lines of notes, and --full adds the lessons", async () => {
   const flags = "--servers 3 --partition leader --heal";
   expect(notesOf(await print(flags))).toHaveLength(8);
   expect(await print(flags)).toContain("only one could commit");
   expect(flat(await print(`${flags} --full`))).toContain("Only one leader can have a majority");
 });
 
-test.each([
+sampleEach([
   ["--servers 5 --fail leader --fail leader --fail leader", ["In steps 1 to 4,"]],
   ["--servers 5 --fail leader --write 1 --fail leader --lang zh", ["第 1、2、4 步的改投"]],
   // Two notes are no pile, and the steps of one election show how it went.

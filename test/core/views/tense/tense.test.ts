@@ -1,9 +1,9 @@
 /** The present tense is only for the end of the run that happened, and each "would" comes true when it is run. */
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { argumentsOf, run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import { judgeClaims, listSids, sentencesOf } from "./claims.ts";
 import { type Ending, endingOf, seeds, tellStory } from "./stories.ts";
 
@@ -109,7 +109,7 @@ async function checkEarlierElection(sentence: string, text: string, flags: reado
   expect([await leaderWith(changedServers), await leaderWith(servers)], sentence).toEqual([changed, original]);
 }
 
-test(
+slowTest(
   "--why-not tells only the end of the run in the present tense, and its hypotheses come true",
   property,
   async () => {
@@ -138,7 +138,7 @@ test(
   },
 );
 
-test.each([
+sampleEach([
   ["--servers 3 --leader 3 --fail 1 --write 2 --fail 2,3 --wipe 2 --start 1", 2, "would be lost"],
   ["--servers 5 --leader 3 --partition 1,2,3/4,5 --write 2 --fail 3 --heal", 5, "2 writes would have been refused"],
   ["--servers 5 --leader 5 --partition 4,5/1,2,3", 5, "If the network healed now"],
@@ -168,7 +168,7 @@ async function printProse(flags: readonly string[], language: string): Promise<s
   return [notes, answer, heading.join(" ")];
 }
 
-test("notes, slides and explanations tell only the end of the run in the present tense", property, async () => {
+slowTest("notes, slides and explanations tell only the end of the run in the present tense", property, async () => {
   let claims = 0;
   await fc.assert(
     fc.asyncProperty(seeds, async (seed) => {
@@ -238,7 +238,7 @@ async function checkWhatIf(flags: readonly string[], change: string, changed: re
   return texts[0] ?? "";
 }
 
-test(
+slowTest(
   "--what-if N.down tells what a server does in the same step of a run in which N fails first",
   property,
   async () => {
@@ -268,7 +268,7 @@ test(
   },
 );
 
-test("the answers of --what-if N.up and N.zxid come true", property, async () => {
+slowTest("the answers of --what-if N.up and N.zxid come true", property, async () => {
   await fc.assert(
     fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
       const { flags, sids } = await tellStory({ ...seed, isCold: false, zxids: seed.zxids ?? [9, 9, 9, 9, 9] });

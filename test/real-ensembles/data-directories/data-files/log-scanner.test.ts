@@ -7,6 +7,7 @@ import {
   parseLastLoggedZxid,
 } from "../../../../src/real-ensembles/data-directories/data-files/log-scanner.ts";
 import { concat, int32, int64, utf8, withLength } from "../../../../src/real-ensembles/lab/jute.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { logHeader, recordOf, unreadEnd } from "./build-files.ts";
 
 const log = concat(logHeader, recordOf(1n, 0));
@@ -37,7 +38,7 @@ test.each([
   expect([scanner.finish(), scanner.hasUnreadData, parseLastLoggedZxid(bytes)]).toEqual([end, hasUnreadData, 1n]);
 });
 
-test.each([
+sampleEach([
   ["a little padding", zeros, true],
   ["long padding", new Uint8Array(maxZeroedBytes + 12), false],
   ["unread data", unreadEnd, false],

@@ -13,7 +13,7 @@ import { concat, int32, int64, utf8, withLength } from "../../../../src/real-ens
 import { z, zxidText } from "../../../core/trace/zab-events.ts";
 import { logText } from "../../../core/zab/builders.ts";
 import { property, runs } from "../../../support/property-runs.ts";
-import { sample, slowTest } from "../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
 import { type File, logFile, logHeader, recordOf, snapshotFile, unreadEnd } from "./build-files.ts";
 import { type Folder, readFolder, toDataFiles, truth } from "./helpers.ts";
 
@@ -48,7 +48,7 @@ function summarize(startup: Startup): string {
 const singleServers = truth.filter(({ start }) => start === "alone");
 
 describe("compared with real servers", () => {
-  test.each(singleServers)("$input: $real", async ({ input, real }) => {
+  sampleEach(singleServers)("$input: $real", async ({ input, real }) => {
     expect(summarize(await predictRecorded(input))).toBe(real);
   });
 

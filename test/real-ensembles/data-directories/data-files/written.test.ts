@@ -7,7 +7,7 @@ import {
 } from "../../../../src/real-ensembles/data-directories/data-files/written.ts";
 import { z } from "../../../core/trace/zab-events.ts";
 import { logText } from "../../../core/zab/builders.ts";
-import { slowTest } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { buildLog, flipBit, offsetOfRecord, recordBytes } from "../../diagnose/support/modelled-disks.ts";
 import { disk } from "../disks.ts";
 import { type File, logFile, logHeader, recordOf, snapshotFile, unreadEnd } from "./build-files.ts";
@@ -18,7 +18,7 @@ const logOf = (count: number) =>
   buildLog(Array.from({ length: count }, (_, at) => ({ zxid: makeZxid(1, at + 1), timeMs: at, session: 1 })));
 const read = (log: Uint8Array, chunkBytes?: number) => readWritten(toDataFiles(new Map([[name, log]]), chunkBytes), 0n);
 
-test("the end of a log is found after any damaged byte in an earlier record", async () => {
+slowTest("the end of a log is found after any damaged byte in an earlier record", async () => {
   for (let byte = 0; byte < recordBytes; byte++) {
     const log = logOf(9);
     flipBit(3, byte, byte % 8)(log);
@@ -28,7 +28,7 @@ test("the end of a log is found after any damaged byte in an earlier record", as
   }
 });
 
-test("a damaged last record counts as a write, or as an unread end", async () => {
+slowTest("a damaged last record counts as a write, or as an unread end", async () => {
   for (let byte = 0; byte < recordBytes; byte++) {
     const log = logOf(9);
     flipBit(8, byte, byte % 8)(log);
@@ -79,7 +79,7 @@ test.each([
   expect([logText(runs), lastLogStart]).toEqual([writes, z("1:7")]);
 });
 
-test.each([
+sampleEach([
   ["padding", [new Uint8Array(99)], "1:5"],
   ["the start of a record", [damagedRecord("1:6").subarray(0, 20)], "1:5"],
   ["a damaged record", [damagedRecord("1:6")], "1:6"],
@@ -132,7 +132,7 @@ test("records of the highest allowed length are read, also across the end of the
   expect(logText(runs)).toBe("1:1-1:4");
 });
 
-test("a longer record counts as damaged, but still as a write", async () => {
+slowTest("a longer record counts as damaged, but still as a write", async () => {
   const written = await readFiles([logFile("1:1", recordOf(z("1:2"), 2 * 0xf_ffff - 31, 1))]);
   expect([logText(written.runs), findLastWrite(written)]).toEqual(["1:1", z("1:2")]);
 });

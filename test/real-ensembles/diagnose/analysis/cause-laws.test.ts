@@ -1,9 +1,9 @@
 // The cause of an incident is checked against what was done to the real servers, in the whole logs and in the logs cut
 // shortly before the incident ends.
 import { readdirSync, readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import type { Incident } from "../../../../src/real-ensembles/diagnose/model/incident.ts";
-import { isQuickTier } from "../../../support/tiers.ts";
+import { isQuickTier, sampleEach } from "../../../support/tiers.ts";
 import { readLogs, serverOf } from "../../logs/support/all-recordings.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
 
@@ -84,21 +84,22 @@ function judgeStops(logs: Files, truth: Truth): (incident: Incident) => boolean 
   };
 }
 
-test.each(
-  folders,
-)("a stop explains the incidents that blame it, and no cause changes at the end: %s", async (folder) => {
-  const logs = readLogs(folder);
-  const isExplainedByStop = judgeStops(logs, JSON.parse(readFileSync(`${folder}/truth.json`, "utf8")));
-  const { incidents } = await diagnoseFiles(logs);
-  const all = [...incidents];
-  for (const ended of incidents.filter(({ to, ms }) => to !== null && ms >= shortlyMs)) {
-    const cut = await diagnoseFiles(cutAt(ended.fromMs + ended.ms - 3000, logs));
-    const lasting = cut.incidents.find(
-      ({ to, kind, sids }) => to === null && kind === ended.kind && (kind === "outage" || sids[0] === ended.sids[0]),
-    );
-    if (!lasting) continue;
-    all.push(lasting);
-    expect(ended.cause, `the ${ended.kind} from ${ended.from}`).toBe(lasting.cause);
-  }
-  expect(all.filter((one) => one.cause === "stopped" && !isExplainedByStop(one))).toEqual([]);
-});
+sampleEach(folders)(
+  "a stop explains the incidents that blame it, and no cause changes at the end: %s",
+  async (folder) => {
+    const logs = readLogs(folder);
+    const isExplainedByStop = judgeStops(logs, JSON.parse(readFileSync(`${folder}/truth.json`, "utf8")));
+    const { incidents } = await diagnoseFiles(logs);
+    const all = [...incidents];
+    for (const ended of incidents.filter(({ to, ms }) => to !== null && ms >= shortlyMs)) {
+      const cut = await diagnoseFiles(cutAt(ended.fromMs + ended.ms - 3000, logs));
+      const lasting = cut.incidents.find(
+        ({ to, kind, sids }) => to === null && kind === ended.kind && (kind === "outage" || sids[0] === ended.sids[0]),
+      );
+      if (!lasting) continue;
+      all.push(lasting);
+      expect(ended.cause, `the ${ended.kind} from ${ended.from}`).toBe(lasting.cause);
+    }
+    expect(all.filter((one) => one.cause === "stopped" && !isExplainedByStop(one))).toEqual([]);
+  },
+);

@@ -207,7 +207,7 @@ test("the user chooses the source if a server has seen a later epoch than its le
   expect(findings.find(({ kind }) => kind === "database")?.dataAdvice).toEqual(rebuild(null));
 });
 
-test.each([5, 9])("no source is named while a voter that logged %i writes is stopped", async (writes) => {
+sampleEach([5, 9])("no source is named while a voter that logged %i writes is stopped", async (writes) => {
   const files = lossLogs([7, "gets-snapshot"], [writes, "down"], emptied, emptied, emptied);
   const { findings } = await diagnoseFiles(files);
   const finding = findings.find(({ kind }) => kind === "overwritten") ?? expect.fail("S1 is not seen as overwritten");
@@ -292,7 +292,7 @@ test("a disk with only wrong epoch files is among the copies to choose from", as
   ]);
 });
 
-test.each([
+sampleEach([
   ["two disks have a hole", disks([5], [withHole], [withHole]), "rules rebuild"],
   ["the damaged disk has more", disks([5], [5], [9, "epoch"]), "rules rebuild"],
   ["a voter's disk is missing", disks([5], [withHole]), "diagnose"],
@@ -417,10 +417,10 @@ test("a leader whose znode count differs from that of both followers is the one 
   expect(findings.filter(({ kind }) => kind === "znodes-differ")).toMatchObject([{ sids: [3], nodes: 24, usual: 25 }]);
 });
 
-test.each([
-  "two-emptied",
-  "planned-restore",
-])("%s: no second rebuild is ordered if the leader's log is missing", async (name) => {
-  const { findings } = await diagnoseRecording(name, undefined, 3);
-  expect(findings.flatMap(({ dataAdvice }) => dataAdvice ?? [])).toEqual([compare("maybe-rebuilt")]);
-});
+sampleEach(["two-emptied", "planned-restore"])(
+  "%s: no second rebuild is ordered if the leader's log is missing",
+  async (name) => {
+    const { findings } = await diagnoseRecording(name, undefined, 3);
+    expect(findings.flatMap(({ dataAdvice }) => dataAdvice ?? [])).toEqual([compare("maybe-rebuilt")]);
+  },
+);

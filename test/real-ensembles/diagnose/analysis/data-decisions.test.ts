@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { addDataAdvice, referToRebuilds } from "../../../../src/real-ensembles/diagnose/analysis/data-advice.ts";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { followerEntries, leaderEntries, serverLog, srvr, terminal } from "../support/case-inputs.ts";
 import { badChecksum, disks, writesOf } from "../support/data-inputs.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
@@ -113,7 +114,7 @@ describe("a finding alone", () => {
 });
 
 describe("other findings", () => {
-  test.each<[Sketch, object]>([
+  sampleEach<[Sketch, object]>([
     [{ kind: "cannot-follow", cause: "leader-older" }, compare("others-unsound")],
     [{ kind: "cannot-follow", cause: "refused" }, replace],
     [{ kind: "ahead-of-leader" }, compare("others-unsound")],
@@ -169,7 +170,7 @@ describe("S1 had 5 writes when a leader's snapshot replaced them", () => {
     "zk2.log": logOf(2, [seconds, `New election. My id = 2, proposed zxid=0x${zxid}`]),
   });
 
-  test.each<[string, Files, string, object]>([
+  sampleEach<[string, Files, string, object]>([
     ["more writes before", votes(10, 9), "0x7", rebuild(null)],
     ["more writes in the same ms", votes(20, 9), "0x7", rebuild(null)],
     ["more writes only afterwards", votes(30, 9), "0x7", rebuild(1)],
@@ -195,7 +196,7 @@ describe("a standalone server", () => {
   });
 
   const single = cfg([]);
-  test.each<[string, Files, boolean]>([
+  sampleEach<[string, Files, boolean]>([
     ["its own answer", terminal(srvr("zk1", "standalone")), true],
     ["another server's answer", terminal(srvr("zk2", "standalone")), false],
     ["a zoo.cfg without servers", { "zoo.cfg": single }, true],
@@ -304,7 +305,7 @@ describe("the details of the steps", () => {
     return { disksRead, disksUnchecked, missingDisks };
   }
 
-  test.each<[string, Files, object]>([
+  sampleEach<[string, Files, object]>([
     ["none", three, {}],
     ["all", sound, { disksRead: true }],
     ["two of three", omit(/^zk3/, sound), { missingDisks: [3] }],
@@ -344,22 +345,25 @@ describe("the details of the steps", () => {
     expect("dataFound" in (await advise(three, sketch))).toBe(isDescribed);
   });
 
-  test.each<[current: string, accepted: string, { highestEpoch?: number; safeEpoch?: number }]>([
+  sampleEach<[current: string, accepted: string, { highestEpoch?: number; safeEpoch?: number }]>([
     ["3", "3", { highestEpoch: 3 }],
     ["2", "7", { highestEpoch: 7 }],
     ["2", "2", { highestEpoch: 2, safeEpoch: 1003 }],
     ["8", "2", { highestEpoch: 8, safeEpoch: 1008 }],
     ["3", "x", { safeEpoch: 1003 }],
     ["3", "", { safeEpoch: 1003 }],
-  ])("a rebuild of epoch 3 skips 1000 epochs if no file has accepted it: %j and %j", async (current, accepted, epochs) => {
-    const files = {
-      ...disks([writesOf(3, 2)]),
-      "zk1/version-2/currentEpoch": current,
-      "zk1/version-2/acceptedEpoch": accepted,
-    };
-    const { dataFound } = await advise(files, { kind: "two-leaders" });
-    expect(dataFound).toStrictEqual({ ...epochs, folders: expect.any(Array) });
-  });
+  ])(
+    "a rebuild of epoch 3 skips 1000 epochs if no file has accepted it: %j and %j",
+    async (current, accepted, epochs) => {
+      const files = {
+        ...disks([writesOf(3, 2)]),
+        "zk1/version-2/currentEpoch": current,
+        "zk1/version-2/acceptedEpoch": accepted,
+      };
+      const { dataFound } = await advise(files, { kind: "two-leaders" });
+      expect(dataFound).toStrictEqual({ ...epochs, folders: expect.any(Array) });
+    },
+  );
 
   test.each<[string, Sketch, Sketch[], number[][] | undefined]>([
     ["a standalone server's log", { ...badLog, alone: true }, [], [[1]]],

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { broken, follows, leads, looks, rejoins, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
@@ -66,7 +67,7 @@ describe("a stop", () => {
     expect(incidents).toMatchObject([{ kind: "absence", sids: [1], cause }]);
   });
 
-  test("keeps its advice if it took most of an absence that goes on after the restart", async () => {
+  slowTest("keeps its advice if it took most of an absence that goes on after the restart", async () => {
     const { text } = await report(afterStop([...restarts(1900), [1990, "Notification time out: 60000 ms"]]));
     expect(text).toContain("Check systemd, Kubernetes or the kernel's log for why S1 stopped.");
     expect(text).not.toContain("Cause:");
@@ -78,18 +79,18 @@ describe("a stop", () => {
     expect((await report(files)).text).toContain("Cause: S1 stopped.");
   });
 
-  test("is not the cause of an outage in which a quorum ran, even if the server stays down", async () => {
+  slowTest("is not the cause of an outage in which a quorum ran, even if the server stays down", async () => {
     const { incidents } = await diagnoseFiles(readSpecialLogs("two-full"));
     expect(incidents).toMatchObject([{ kind: "outage", cause: null, outlastsStop: true }]);
   });
 
-  test("is not blamed for the time in which a real server had a wrong list", async () => {
+  slowTest("is not blamed for the time in which a real server had a wrong list", async () => {
     const files = readLogs("fixtures/long-incidents/grow-too-early");
     expect((await report(files)).text).toContain(`S1 served no clients for 30 s. ${onlyPart} ${restUnknown}`);
     expect((await report(files, "--lang", "zh-CN")).text).toContain("只能解释其中一部分时间");
   });
 
-  test("is not blamed for the time in which a real server could not synchronize", async () => {
+  slowTest("is not blamed for the time in which a real server could not synchronize", async () => {
     const { text } = await report(readLogs("fixtures/long-incidents/sync-stuck-fixed"));
     expect(text).toContain("3 min 15 s. Cause: S1 could not copy the leader's data within initLimit.");
     expect(text).toMatch(/Fix: .*initLimit/);
@@ -98,7 +99,7 @@ describe("a stop", () => {
     expect(text).toContain("Warning [follower-silent], 12 times from 19:23:17 to 19:25:34");
   });
 
-  test.each([
+  sampleEach([
     ["busy/leader-isolated", "S1"],
     ["incidents/2012-blocked-election-port", "S3"],
   ])("keeps its advice if the other servers could not reach each other meanwhile: %s", async (folder, server) => {
@@ -127,7 +128,7 @@ describe("a link that works again", () => {
     return findings.filter(({ kind }) => kind === "unreachable");
   }
 
-  test("is told under the incident of real servers, and explains their outage", async () => {
+  slowTest("is told under the incident of real servers, and explains their outage", async () => {
     const { text } = await report(readLogs("fixtures/long-incidents/election-port-closed-fixed"));
     expect(text).toContain(
       "Resolved [unreachable]: S1 and S2 cannot reach each other: the connection is refused, although S1 and S2 are running. (17 times",

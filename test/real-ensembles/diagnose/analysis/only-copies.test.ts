@@ -4,7 +4,7 @@ import type { Finding } from "../../../../src/real-ensembles/diagnose/model/find
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { runIn } from "../../../cli/fake-io.ts";
-import { sample, sampleEach, sampleRuns } from "../../../support/tiers.ts";
+import { sample, sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import "../../../support/seed.ts";
 import { disks } from "../../data-directories/data-files/helpers.ts";
 import { startEntry } from "../support/case-inputs.ts";
@@ -37,7 +37,7 @@ const omit = (pattern: RegExp, files: Files) =>
 describe("a damaged disk is replaced", () => {
   const replace = { action: "replace" };
 
-  test.each<[string, Ensemble]>([
+  sampleEach<[string, Ensemble]>([
     ["the others have the same writes", withWrites()],
     ["the others have gone on", withWrites().elect([2, 3]).write(5, [2, 3])],
     ["one other disk is behind", withWrites().write(5, [1, 2])],
@@ -83,7 +83,7 @@ describe("a damaged disk is kept", () => {
     return ensemble.elect([2, 3]).write(1, [2, 3]);
   };
 
-  test.each<[string, Ensemble, object]>([
+  sampleEach<[string, Ensemble, object]>([
     ["emptied servers have used its zxids again", twoWiped(), { after: null, upTo: "0x10000000a", reusesZxids: true }],
     ["it has more writes after the damage", withWrites().write(5, [1]), { after: "0x10000000a", upTo: "0x10000000f" }],
     [
@@ -107,7 +107,7 @@ describe("a damaged disk is kept", () => {
     expect(fixOf(finding)).toMatch(/writes of S1 after zxid 0x100000006\. The end of its log cannot be read/);
   });
 
-  test("if the myid files were not given", async () => {
+  slowTest("if the myid files were not given", async () => {
     const finding = await findAdvised(omit(/myid/, twoWiped().damage(1, flipBit(2)).toFiles()));
     expect(finding).toMatchObject({ dataAdvice: { why: "has-more" }, disksRead: true });
   });
@@ -138,7 +138,7 @@ describe("after the other servers have purged their old logs, a damaged disk", (
     return ensemble.write(3, all);
   };
 
-  test.each<[string, Ensemble]>([
+  sampleEach<[string, Ensemble]>([
     ["their snapshots show its last write", purge(elected().elect(others))],
     ["only one of them has purged its logs", purge(elected().elect(others), [2])],
     ["its last writes only end sessions", purge(elected().write(2, all, null).elect(others))],
@@ -181,7 +181,7 @@ describe("a replacement that no disk has shown to be safe", () => {
     expect(fixOf(finding, "zh-CN")).toMatch(/^先检查磁盘：.*zk-elect diagnose.*\n用 Leader 的数据替换/);
   });
 
-  test.each([
+  sampleEach([
     [[1], "each of S2 and S3"],
     [[2, 3], "S1"],
   ])("asks for the other disks if only those of %j were given", async (sids, missing) => {
@@ -236,7 +236,7 @@ describe("the repair of a log", () => {
     for (const language of ["en", "zh-CN"] as const) expect(fixOf(finding, language)).toMatch(repair[language]);
   });
 
-  test.each([
+  sampleEach([
     ["en", /Copy the files of the source .* For S1, take the repaired copy/, "follow the rebuild in the other fix"],
     ["zh-CN", /把数据来源的文件复制进去。对于 S1，要用修复后的副本/, "按本报告另一条解决方法重建集群"],
   ] as const)("is printed once in a rebuild, which copies the repaired files, in %s", async (language, copy, hint) => {
@@ -256,7 +256,7 @@ describe("the repair of a log", () => {
     expect(fixOf(named, "zh-CN")).toMatch(/-r -y .*把 S1 修复后的副本中的文件/s);
   });
 
-  test("says where each log ends, although the longest is damaged first", async () => {
+  slowTest("says where each log ends, although the longest is damaged first", async () => {
     const ensemble = withWrites().write(5, [1, 2]).damage(1, flipBit(0)).damage(2, flipBit(14)).damage(3, flipBit(8));
     const finding = await findAdvised(ensemble.toFiles());
     const ends = ["0x10000000f", "0x10000000f", "0x10000000a"];
@@ -277,7 +277,7 @@ describe("the repair of a log", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["only-copy", "0x10000002a for S1"],
   ["needs-repair", "0x200000018 for S3"],
   ["bad-checksum", "0x100000017 for S1"],
@@ -353,7 +353,7 @@ describe("for any history of whole, behind, emptied and damaged disks", () => {
     return ensemble;
   }
 
-  test("no advice replaces the last holder of a write that a quorum had logged", async () => {
+  slowTest("no advice replaces the last holder of a write that a quorum had logged", async () => {
     const seen = new Set<string>();
     const property = fc.asyncProperty(fc.oneof(history(3), history(3), history(5)), async (played) => {
       const ensemble = play(played);

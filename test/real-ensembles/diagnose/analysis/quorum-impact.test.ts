@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { ofKind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { repeatedRefusals } from "../support/case-inputs.ts";
 import { looks } from "../support/ensemble-logs.ts";
 import { type LogEntry, notificationEntry, timedOutEntry } from "../support/log-builder.ts";
@@ -13,7 +14,7 @@ const timeouts = (...peers: number[]) =>
 const session: LogEntry = [59, "Committing global session 0x1000000aa0001"];
 const missesS3 = ensembleOf({ 1: repeatedRefusals(3) });
 
-test.each<[string, Files, { without: number[]; unseen?: number[]; leader?: number }]>([
+sampleEach<[string, Files, { without: number[]; unseen?: number[]; leader?: number }]>([
   ["nothing shows S2", missesS3, { without: [3], unseen: [2] }],
   ["only S1 answers", { ...missesS3, ...notServing(1) }, { without: [3], unseen: [2] }],
   ["S1 and S2 answer", { ...missesS3, ...notServing(1), ...notServing(2) }, { without: [3] }],
@@ -69,7 +70,7 @@ describe("a port that is in use", () => {
   const inUse = "java.net.BindException: Address already in use";
   const clientPort: LogEntry[] = [[30, "binding to port 0.0.0.0/0.0.0.0:2181"], ...aborts(30, inUse)];
 
-  test.each<[string, Files, object]>([
+  sampleEach<[string, Files, object]>([
     [
       "is a warning if the server was started twice",
       { ...logsOf({ 1: serves(1) }), "second.log": logOf(1, ...clientPort) },

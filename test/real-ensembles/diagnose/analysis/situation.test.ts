@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import type { Situation } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { myidFiles, repeatedRefusals, srvr } from "../support/case-inputs.ts";
 import { follows, looks, losesLeader } from "../support/ensemble-logs.ts";
 import type { LogEntry } from "../support/log-builder.ts";
@@ -23,7 +24,7 @@ async function situationOf(files: Files): Promise<Situation | undefined> {
   return (await diagnoseFiles({ ...files, "monitor.txt": unrelated })).situation;
 }
 
-test.each<[string, Files, Partial<Situation>]>([
+sampleEach<[string, Files, Partial<Situation>]>([
   ["all three serve", ensembleOf(allServe), { running: [1, 2, 3], needed: [], spare: [1, 2, 3], isCertain: true }],
   ["S2 is still looking", ensembleOf({ ...allServe, 2: waits(2) }), { running: [1, 2, 3], needed: [1, 3], spare: [2] }],
   [
@@ -109,7 +110,7 @@ test.each<[string, Files, Partial<Situation>]>([
   expect(situation).not.toHaveProperty("maySplit");
 });
 
-test.each<[string, Files, number[] | undefined]>([
+sampleEach<[string, Files, number[] | undefined]>([
   ["holds only for the server that logs it", logsOf({ 1: waits(1), 2: [...waits(2), readOnly] }), [2]],
   ["can hold for two servers", logsOf({ 1: [...waits(1), readOnly], 2: [...waits(2), readOnly] }), [1, 2]],
   ["ends with its election", logsOf({ 1: [...waits(1), readOnly, ...follows(70, 1, 3), ...looks(90, 1)] }), undefined],

@@ -3,6 +3,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { logsFolder } from "../../logs/support/recordings.ts";
 import { type LogEntry, logOf } from "../support/log-builder.ts";
 import { diagnoseFolder, diagnoseTexts } from "../support/rule-tester.ts";
@@ -36,7 +37,7 @@ test("lost data is an error if the server that lost it becomes the leader", asyn
   expect(findings[0]).toMatchObject({ kind: "data-lost", severity: "error", sids: [2] });
 });
 
-test("a problem is in the past if the input ends with the status of serving servers", async () => {
+slowTest("a problem is in the past if the input ends with the status of serving servers", async () => {
   const said = [0, 30, 60].flatMap((seconds): LogEntry[] =>
     [2, 3].map((to) => [
       seconds,
@@ -72,7 +73,7 @@ test("a problem is in the past if the input ends with the status of serving serv
   expect(await reportOf(ill + status)).toEqual(["error database false"]);
 });
 
-test("a failed start is resolved if the same terminal later shows the server serving", async () => {
+slowTest("a failed start is resolved if the same terminal later shows the server serving", async () => {
   const status = (host: string, said: string, config = "conf/zoo.cfg") =>
     `[root@${host} bin]# ./zkServer.sh status\nUsing config: ${config}\n${said}\n`;
   const fails = (host: string, config = "conf/zoo.cfg") =>

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import type { Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { problems } from "../support/ending-cases.ts";
 import { looks, losesLeader, rejoins, starts, startsWith } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, notificationEntry, timedOutEntry } from "../support/log-builder.ts";
@@ -35,19 +36,16 @@ const foreignAddress = (seconds: number): LogEntry => [
 const refusedByLeader = [0, 5].map((seconds) => losesLeader(seconds, "java.net.ConnectException: Connection refused"));
 
 describe("a declared ending", () => {
-  test.each<Kind>([
-    "cannot-follow",
-    "fips-digest",
-    "client-ahead",
-    "command-blocked",
-    "tls",
-  ])("ends %s only if all its servers show it", async (kind) => {
-    const repaired = [...linesOf(kind), ...restartsAt(300), works(5000)];
-    expect(await stateOf(kind, ensembleOf({ 1: repaired }))).toBe("past note");
-    expect(await stateOf(kind, ensembleOf({ 1: repaired, 2: linesOf(kind, 2) }))).toBe("error");
-  });
+  sampleEach<Kind>(["cannot-follow", "fips-digest", "client-ahead", "command-blocked", "tls"])(
+    "ends %s only if all its servers show it",
+    async (kind) => {
+      const repaired = [...linesOf(kind), ...restartsAt(300), works(5000)];
+      expect(await stateOf(kind, ensembleOf({ 1: repaired }))).toBe("past note");
+      expect(await stateOf(kind, ensembleOf({ 1: repaired, 2: linesOf(kind, 2) }))).toBe("error");
+    },
+  );
 
-  test.each<[Kind, string, string, LogEntry[]]>([
+  sampleEach<[Kind, string, string, LogEntry[]]>([
     ["command-blocked", "less than an hour of service", "error", [...restartsAt(300), works(3000)]],
     ["fips-digest", "a start within seconds", "past note", restartsAt(5)],
     ["client-ahead", "a start within seconds", "error", restartsAt(5)],
@@ -58,7 +56,7 @@ describe("a declared ending", () => {
     expect(await stateOf(kind, ensembleOf({ 1: [...linesOf(kind), ...later] }))).toBe(state);
   });
 
-  test.each<[Kind, string, string, LogEntry[]]>([
+  sampleEach<[Kind, string, string, LogEntry[]]>([
     ["digest", "a start without data", "past note", restartsAt(100)],
     ["aborted", "a start that reaches an election", "past note", [starts(100, 1), ...looks(100, 1)]],
     ["myid-missing", "a start that fails later", "past note", [starts(100, 1), ...cannotLoad(101)]],
@@ -130,7 +128,7 @@ describe("a declared ending", () => {
 
   const allJoin = ensembleOf(Object.fromEntries([1, 2, 3].map((sid) => [sid, restartsAt(100, sid)])));
   const failedStart = withoutId(...cannotLoad(10));
-  test.each<[string, string, Kind, Files]>([
+  sampleEach<[string, string, Kind, Files]>([
     [
       "a start that failed in two logs",
       "past note",
@@ -156,7 +154,7 @@ describe("a declared ending", () => {
   const inContainer = (name: string, log: string) => log.replace(/^(?=.)/gm, `${name} | `);
   const correctedAfter = (problem = "") =>
     logOf(7, starts(9, 7)) + problem + logOf(7, ...unlisted) + logOf(1, ...joins(100));
-  test.each<[string, string, Files]>([
+  sampleEach<[string, string, Files]>([
     ["in the first moment under the wrong id", "past note", { "a.log": correctedAfter(fips(9)) }],
     ["in the last moment under the wrong id", "past note", { "a.log": correctedAfter(fips(10)) }],
     ["that went on in another log", "error", { "a.log": correctedAfter(fips(9)), "b.log": fips(50) }],
@@ -173,7 +171,7 @@ describe("a declared ending", () => {
 });
 
 describe("long service", () => {
-  test.each<[string, string, LogEntry[]]>([
+  sampleEach<[string, string, LogEntry[]]>([
     ["of more than a day ago", "past note", [...joins(0), slowWrite(day - 1), works(2 * day)]],
     ["of just a day ago", "warning", [...joins(0), slowWrite(day), works(2 * day)]],
     [
@@ -187,7 +185,7 @@ describe("long service", () => {
     expect(await stateOf("slow-disk", logsOf({ 1: entries }))).toBe(state);
   });
 
-  test.each<[Kind, string, string]>([
+  sampleEach<[Kind, string, string]>([
     ["cannot-follow", "past note", "past note"],
     ["bad-greeting", "warning", "past note"],
     ["not-serving", "gone", "gone"],
@@ -215,7 +213,7 @@ describe("long service", () => {
     [0, "LEADING"],
     [1, "Quit leading due to voter changed mind."],
   ];
-  test.each<[Kind, string, string, Files]>([
+  sampleEach<[Kind, string, string, Files]>([
     ["leader-silent", "its leader has no log", "warning", logsOf({ 1: servesAfter(timesOut) })],
     [
       "slow-disk",
@@ -254,7 +252,7 @@ describe("long service", () => {
 describe("a log at level WARN", () => {
   const goesOn = (entries: LogEntry[]) => [...entries, slowWrite(60)];
   const exits = [...refusedByLeader, ...cannotLoad(10)];
-  test.each<[Kind, string, string, Files]>([
+  sampleEach<[Kind, string, string, Files]>([
     ["cannot-follow", "one of its servers logs on", "warning", logsOf({ 1: goesOn(refusedByLeader), 2: exits })],
     ["cannot-follow", "its only server has exited", "error", logsOf({ 1: goesOn([]), 2: exits })],
     ["not-serving", "a status shows it", "error", { ...logsOf({ 1: goesOn([]) }), ...notServing(1) }],
@@ -286,7 +284,7 @@ describe("a status", () => {
   const badConfig = (host: string) => `[root@${host} ~]# cat zoo.cfg\n${cfg([1, 2, 3], "syncLimit=0")}`;
   const shownLog = (entries: LogEntry[]) => `[root@zk1 ~]# cat zookeeper.out\n${logOf(1, ...entries)}`;
 
-  test.each<[Kind, string, string, Files]>([
+  sampleEach<[Kind, string, string, Files]>([
     ["refused-setting", "above it on its host", "past note", { "a.txt": badConfig("zk1") + goodStatus }],
     ["refused-setting", "above it on another host", "error", { "a.txt": badConfig("zk2") + goodStatus }],
     ["refused-setting", "below it", "error", { "a.txt": goodStatus + badConfig("zk1") }],

@@ -1,6 +1,7 @@
 /** Each way in which a problem ends, with the nearest case in which it does not. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { follows, leads, looks, losesLeader, starts } from "../support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
 
@@ -83,11 +84,14 @@ describe("repeated elections", () => {
     Array.from({ length: count }, (_, at) => reelects(from + 20 * at)).flat();
   const restless = [...joins(0), ...burst(20, 8)];
 
-  test("are an error while one goes on, a warning while the servers serve, and over when they keep serving", async () => {
-    expect(await stateOf("repeated-elections", [...restless, losesLeader(180), ...looks(180, 1)])).toBe("error");
-    expect(await stateOf("repeated-elections", [...restless, session(175)])).toBe("warning");
-    expect(await stateOf("repeated-elections", [...restless, session(600)])).toBe("past");
-  });
+  slowTest(
+    "are an error while one goes on, a warning while the servers serve, and over when they keep serving",
+    async () => {
+      expect(await stateOf("repeated-elections", [...restless, losesLeader(180), ...looks(180, 1)])).toBe("error");
+      expect(await stateOf("repeated-elections", [...restless, session(175)])).toBe("warning");
+      expect(await stateOf("repeated-elections", [...restless, session(600)])).toBe("past");
+    },
+  );
 
   test("are not over if a smaller burst follows", async () => {
     const again = [...restless, ...burst(7200, 3), losesLeader(7260), ...looks(7260, 1)];
@@ -147,7 +151,7 @@ test("a lack of file descriptors lasts until a restart", async () => {
   expect(await stateOf("open-files", [...joins(0), lacks, ...joins(600)])).toBe("warning");
 });
 
-test("thousands of snapshots do not hide a later problem", async () => {
+slowTest("thousands of snapshots do not hide a later problem", async () => {
   const snapshots = Array.from({ length: 2500 }, (_, at): LogEntry => [10 + at, `Snapshotting: 0x1${at} to /data/s`]);
   const lacks: LogEntry = [3000, "Error accepting new connection", "java.io.IOException: Too many open files"];
   expect(await stateOf("open-files", [...joins(0), ...snapshots, lacks])).toBe("error");

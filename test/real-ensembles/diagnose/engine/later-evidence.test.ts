@@ -1,6 +1,7 @@
 /** Later lines end an earlier problem. Each case has the nearest one in which the fault goes on. */
 import { describe, expect, test } from "vitest";
 import type { Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { follows, leads, looks, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
@@ -43,12 +44,12 @@ describe.each([
     expect(await statesOf("stopped-outside", logged(...loop(0, 8), ...loop(5 * hours, 4)))).toEqual(["error"]);
   });
 
-  test("stay an error if there are more than the tracker keeps", async () => {
+  slowTest("stay an error if there are more than the tracker keeps", async () => {
     expect(await statesOf("stopped-outside", logged(...loop(0, 190)))).toEqual(["error"]);
   });
 });
 
-test("a blocked probe is not over while the restarted server waits for the next probe", async () => {
+slowTest("a blocked probe is not over while the restarted server waits for the next probe", async () => {
   const blocked = (at: number): LogEntry => [at, "Command ruok is not executed because it is not in the whitelist."];
   const loop = [0, 90, 180, 270].flatMap((at) => [...joins(at), blocked(at + 60), blocked(at + 70)]);
   expect(await statesOf("command-blocked", logged(...loop, ...joins(360), routine(415)))).toEqual(["error"]);
@@ -89,7 +90,7 @@ describe("a missing client port", () => {
   });
 });
 
-test("swapped addresses are over only if the server follows one of those peers", async () => {
+slowTest("swapped addresses are over only if the server follows one of those peers", async () => {
   const listens = (sid: number): LogEntry => [0, `My election bind port: /10.0.0.${sid}:3888`];
   const calls = (to: number, host: number): LogEntry => [
     1,
@@ -163,7 +164,7 @@ describe("a client's error", () => {
     expect(await isReported({ "server.log.1": fails(21), "server.log": server + connects(22) })).toBe(false);
   });
 
-  test("is over if the session is far from the end of that rotation", async () => {
+  slowTest("is over if the session is far from the end of that rotation", async () => {
     const server = logOf(1, ...runsAlone(0)).replaceAll("myid:1", "myid:");
     const more = line(23, "Processing srvr command").repeat(1000);
     const files = (session: string) => ({ "server.log.1": fails(21), "server.log": server + session + more });

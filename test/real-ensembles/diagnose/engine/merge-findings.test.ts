@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { type Kind, ofKind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { myidFiles, srvr, threeServers } from "../support/case-inputs.ts";
 import { serverLines } from "../support/compose-builder.ts";
 import { disks, standalone } from "../support/data-inputs.ts";
@@ -15,7 +16,7 @@ const badId = rejectsConfig("serverid one is not a number");
 const lacking = (key: string) => threeServers.replace(new RegExp(`${key}=.*\n`), "");
 const noLimit = logsOf({ 1: rejectsConfig("initLimit is not set") });
 
-test.each<[string, Kind, Files, string[]]>([
+sampleEach<[string, Kind, Files, string[]]>([
   [
     "a log and a file show one fault",
     "myid-not-number",

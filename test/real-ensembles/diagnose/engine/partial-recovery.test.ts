@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { type Kind, ofKind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { repeatedRefusals, threeServers } from "../support/case-inputs.ts";
 import { badDigest } from "../support/data-inputs.ts";
 import { problems } from "../support/ending-cases.ts";
@@ -23,7 +24,7 @@ const hears = (kind: Kind, ...peers: number[]) =>
 const wrongId = logOf(7, ...aborts(0, "java.lang.RuntimeException: My id 7 not in the peer list"));
 const warns = (seconds: number): LogEntry[] => [...faultOf("cannot-bind"), [seconds, "Too busy to snap, skipping"]];
 
-test.each<[Kind, string, string, Files]>([
+sampleEach<[Kind, string, string, Files]>([
   ["database", "past", "its server is among those that answer", pasted(failedStart(2), twoServe)],
   ["database", "error", "only the other servers answer", pasted(failedStart(1), twoServe)],
   ["database", "error", "it names no server, and two answer", pasted(withoutId(...cannotLoad(0)), twoServe)],

@@ -115,7 +115,7 @@ describe("a peer that did not connect back", () => {
     expect(code).toBe(0);
   });
 
-  test.each<[string, string, Outcome]>([
+  sampleEach<[string, string, Outcome]>([
     ["the server has joined without those votes", "3.8.4", "bypassed"],
     ["the release has the defect", "3.5.6", "repaired"],
   ])("leaves a warning if %s", async (_, name, outcome) => {

@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import type { Kind } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { srvr, threeServers } from "../support/case-inputs.ts";
 import { badDigest } from "../support/data-inputs.ts";
 import { problems } from "../support/ending-cases.ts";
@@ -25,7 +26,7 @@ const differentTicks = {
 const differentLists = { "a/zoo.cfg": threeServers, "b/zoo.cfg": cfg([1, 2, 3, 4, 5]) };
 const twoLeaders = { "a.txt": `${srvr("zk2", "leader")}\n${srvr("zk3", "leader")}\n` };
 
-test.each<[string, Files, Kind[]]>([
+sampleEach<[string, Files, Kind[]]>([
   ["an error before an earlier warning", logsOf({ 1: [slowWrite(0)], 2: breaks(50) }), ["aborted", "slow-disk"]],
   [
     "a fault of the host before an earlier error",

@@ -21,7 +21,7 @@ test.each([
   expect(JSON.parse(out).findings.map(({ explained }: { explained?: true }) => explained)).toEqual([undefined, true]);
 });
 
-test("the root causes of a graph are the first node of each component that nothing else leads to", () => {
+slowTest("the root causes of a graph are the first node of each component that nothing else leads to", () => {
   const nodes = [4, 2, 6, 0, 5, 1, 3];
   const node = fc.constantFrom(...nodes);
   const property = fc.property(fc.array(fc.tuple(node, node), { maxLength: 14, size: "max" }), (edges) => {

@@ -1,6 +1,7 @@
 /** Tests that a problem with several symptoms is reported once. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry, timedOutEntry } from "../support/log-builder.ts";
 
 /**
@@ -191,7 +192,7 @@ test("a server with a different id in one file is one finding", async () => {
   expect(await kindsOf(lost)).toEqual(["members-differ"]);
 });
 
-test("different ports in one configuration explain two leaders", async () => {
+slowTest("different ports in one configuration explain two leaders", async () => {
   const leads = (sid: number, sids: string) =>
     logOf(sid, [0, "LOOKING"], [1, "LEADING"], [1.2, `Have quorum of supporters, sids: [[${sids}]]; starting up`]);
   const own = (id: number) => [`h${id}/zoo.cfg`, cfg([1, 2, 3])] as const;
@@ -303,7 +304,7 @@ test("a refused monitoring command is only a note if the ensemble is serving", a
   expect(out).toContain("refuse the four-letter word mntr");
 });
 
-test("a pending volume claim is reported as a pod that never started", async () => {
+slowTest("a pending volume claim is reported as a pod that never started", async () => {
   const claims = `$ kubectl get pvc
 NAME        STATUS    VOLUME   CAPACITY   ACCESS MODES   STORAGECLASS   AGE
 data-zk-0   Bound     pvc-1    10Gi       RWO            gp2            41m
@@ -330,7 +331,7 @@ test("several ids that are not in the list are one finding", async () => {
   expect(await diagnosisOf(files)).toContain("S10, S20 and S30 are not in the server list");
 });
 
-test.each([
+sampleEach([
   ["zk3/10.0.0.3:3888", true],
   ["/0.0.0.0:3888", true],
   ["ListenerHandler-zk3/10.0.0.3:3888", true],

@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 const timeOf = (second: number) => new Date(Date.UTC(2026, 10, 22, 10, 0, second)).toISOString().slice(0, 23);
 const failure = "Unable to resolve address: zk9:2181";
@@ -17,7 +18,7 @@ function brokerLog(length: number): string[] {
 
 const errorAtEnd = (lines: string[]) => lines.with(2, lines.at(-3) ?? "").with(-3, lines[2] ?? "");
 
-test.each([
+sampleEach([
   ["a short log", `${brokerLog(20).join("\n")}\n`],
   ["a long log", `${brokerLog(1000).join("\n")}\n`],
   ["a log that is read in several parts", `${brokerLog(30_000).join("\n")}\n`],

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { main } from "../../../../src/cli/main.ts";
 import { buildDataFiles } from "../../../../src/real-ensembles/lab/data-files.ts";
 import { fakeIo, run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 
 async function findProblems(files: Readonly<Record<string, string>>) {
   const placed = Object.fromEntries(Object.entries(files).map(([name, text]) => [`data/version-2/${name}`, text]));
@@ -51,7 +52,7 @@ test("a consistent data directory gives no finding", async () => {
   });
 });
 
-test.each<[string, Record<string, string>]>([
+sampleEach<[string, Record<string, string>]>([
   ["current-epoch", { ...data, currentEpoch: "4" }],
   ["accepted-epoch", { ...data, acceptedEpoch: "4" }],
   ["cut-short", { ...data, "log.500000004": "" }],
@@ -72,7 +73,7 @@ test("the zxid -1 of an empty database is not a problem", async () => {
 
 const txnLogDump = "ZooKeeper Transactional Log File with dbid 0 txnlog format version 2\n";
 
-test.each([
+sampleEach([
   ["log.500000004", log, "transaction log"],
   ["snapshot.500000003", snapshot, "snapshot"],
   ["zookeeper.log", log, "transaction log"],
@@ -85,7 +86,7 @@ test.each([
   expect(err).toContain(`${name}: this input is a ZooKeeper ${kind}, which holds only data`);
 });
 
-test("a file is closed if only its beginning is read", async () => {
+slowTest("a file is closed if only its beginning is read", async () => {
   const long = `${log}${"\0".repeat(200_000)}`;
   const text = `clientPort=2181\ndataDir=/data\n${"# more\n".repeat(400_000)}`;
   const files = new Map([

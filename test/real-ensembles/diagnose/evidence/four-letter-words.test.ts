@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { commandTarget, Document } from "../../../../src/real-ensembles/diagnose/evidence/pasted-text/document.ts";
 import { readStatusResponses } from "../../../../src/real-ensembles/diagnose/evidence/status-output.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";
 
@@ -348,7 +349,7 @@ describe("status output next to a log that does not show the leader", () => {
   });
 });
 
-test("another server's status shows that a LOOKING server is left out", async () => {
+slowTest("another server's status shows that a LOOKING server is left out", async () => {
   const waits = [0.4, 0.8, 1.6, 3.2, 6.4, 12.8].map(
     (wait): LogEntry => [wait, `Notification time out: ${wait * 1000} ms`],
   );
@@ -392,7 +393,7 @@ describe("a server that is queried under two names", () => {
   const modes = ["follower", "leader", "follower"];
   const all = hosts.map((host, at) => status(host, modes[at] ?? "")).join("");
 
-  test.each([
+  sampleEach([
     ["by name and by address", all + modes.map((mode, at) => called(`10.0.0.${at + 11}`, mode)).join("")],
     ["only the leader is also queried by address", all + called("10.0.0.12", "leader")],
     ["by short name and by qualified name", all + called("beta.example.net", "leader")],
@@ -406,7 +407,7 @@ describe("a server that is queried under two names", () => {
     expect((await diagnosePaste(text)).code).toBe(0);
   });
 
-  test.each([
+  sampleEach([
     ["two names", all + status("delta", "leader")],
     ["two addresses", called("10.0.0.1", "leader") + called("10.0.0.2", "leader")],
     ["two epochs", called("alpha", "leader") + called("10.0.0.2", "leader", "0x900000001")],

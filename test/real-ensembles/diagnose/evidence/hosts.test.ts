@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 
 /** Returns one line per finding (severity, kind, servers, hosts, ports and first evidence line), then the exit code. */
@@ -41,7 +42,7 @@ const buildUnreachableLog = (cause: string) =>
 const noRoute = buildUnreachableLog("NoRouteToHostException: No route to host");
 
 describe("firewalls", () => {
-  test.each([
+  sampleEach([
     ["firewalld, by its ports", `${promptLine("zk2", "firewall-cmd --list-ports")}2181/tcp\n`, "zk2", ":1"],
     ["firewalld, by its zone", promptLine("zk2", "firewall-cmd --list-all") + firewalldZone("2181/tcp"), "zk2", ":7"],
     [
@@ -297,7 +298,7 @@ test.each([
 });
 
 describe("other host output", () => {
-  test("a full disk is reported, but not a full CD, loop device or tmpfs", async () => {
+  slowTest("a full disk is reported, but not a full CD, loop device or tmpfs", async () => {
     const df = (device: string) =>
       `${promptLine("zk2", "df -h")}文件系统  容量  已用  可用 已用% 挂载点\n${device}  40G  40G  20K  100% /\n`;
     expect(await summariseFindings(df("/dev/vda1"))).toEqual(["error disk-full [2]  :3", "exit 1"]);
@@ -387,7 +388,7 @@ describe("a correct systemd unit", () => {
     `[Unit]\nDescription=ZooKeeper\n\n[Service]\nType=${type}\nUser=zookeeper\nLimitNOFILE=1024\nExecStart=${start}\nRestart=on-failure\n`;
   const diagnose = (files: Record<string, string>) => run(["diagnose", ...Object.keys(files)], { files });
 
-  test.each([
+  sampleEach([
     ["/opt/zookeeper/bin/zkServer.sh start /etc/zookeeper/zoo.cfg", "forking"],
     ["/opt/zookeeper/bin/zkServer.sh start-foreground", "simple"],
     ["/opt/kafka/bin/zookeeper-server-start.sh /opt/kafka/config/zookeeper.properties", "simple"],

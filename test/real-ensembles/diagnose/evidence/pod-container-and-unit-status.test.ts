@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";
 
 // A workload list shows which servers are running, but not which one is the leader.
@@ -11,7 +12,7 @@ const summariseFindings = async (text: string) => {
 };
 const pods = (...rows: string[]) => `NAME   READY   STATUS    RESTARTS   AGE\n${rows.join("\n")}\n`;
 
-test.each<[string, string, ...(number | string)[]]>([
+sampleEach<[string, string, ...(number | string)[]]>([
   ["pods that are ready", pods("zk-0   1/1     Running   0          5h", "zk-1   1/1     Running   0     5h"), 4],
   [
     "pods that are not ready",

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { readFirewalls } from "../../../../src/real-ensembles/diagnose/evidence/hosts/firewalls.ts";
 import { Document } from "../../../../src/real-ensembles/diagnose/evidence/pasted-text/document.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { diagnoseFiles } from "../support/test-rule.ts";
 
 const status = (host: string, rules: string) =>
@@ -56,7 +57,7 @@ test("the rules of the next host do not count", () => {
   expect(isQuorumPortOpen(text)).toEqual([false, true]);
 });
 
-test.each([
+sampleEach([
   ["2888,3888/tcp on eth0  ALLOW  Anywhere", "unreachable"],
   ["Anywhere  ALLOW  10.0.0.0/24", "unreachable"],
   ["ZooKeeper  ALLOW  Anywhere", "unreachable"],

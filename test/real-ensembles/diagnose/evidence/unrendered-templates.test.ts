@@ -1,6 +1,7 @@
 /** Tests that placeholders in a configuration template are not reported as server problems. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { cfg } from "../support/log-builder.ts";
 
 const servers = (...hosts: readonly string[]) =>
@@ -9,7 +10,7 @@ const servers = (...hosts: readonly string[]) =>
 // A placeholder in the syntax of envsubst.
 const variable = ["$", "{FIRST}"].join("");
 
-test.each([
+sampleEach([
   [
     "Ansible",
     servers("{{ groups.zk[0] }}", "{{ groups.zk[1] }}"),

@@ -8,6 +8,7 @@ import {
 } from "../../../../src/real-ensembles/diagnose/input/diagnose-disks.ts";
 import { createFileAccess } from "../../../../src/real-ensembles/files/disk-access.ts";
 import { createContext, type Files, formatError } from "../../../support/machine.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { dataDir, firstSnapshot, zooCfg } from "../../inputs.ts";
 import { buildLog, buildSnapshot } from "../support/modelled-disks.ts";
 
@@ -84,7 +85,7 @@ describe("the early writes of S2", () => {
   const withHole = { ...firstSnapshot, "log.100000002": buildLog(writes(2)) };
   const purged = { "snapshot.100000003": buildSnapshot(writes(1, 2, 3)), "log.100000003": buildLog(writes(3, 4)) };
 
-  test.each<[string, Files, Files, number, number[]]>([
+  sampleEach<[string, Files, Files, number, number[]]>([
     ["are not read if S1 is sound", sound, { ...sound, ...purged }, 3, []],
     ["are read from its old log if S1 cannot start", damaged, { ...sound, ...purged }, 1, []],
     ["are found in its snapshot once that log is purged", damaged, purged, 3, [2]],

@@ -2,6 +2,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 
 const readRecording = (name: string) =>
   readFileSync(new URL(`../../../../fixtures/status/${name}`, import.meta.url), "utf8");
@@ -26,7 +27,7 @@ const layouts: [string, (word: string) => Record<string, string>][] = [
 ];
 
 describe.each(layouts)("a healthy ensemble's responses in %s", (_, layOut) => {
-  test.each(Object.keys(recorded))("show no problem for %s", async (word) => {
+  sampleEach(Object.keys(recorded))("show no problem for %s", async (word) => {
     const { code, problems } = await diagnose(layOut(word));
     expect(problems).toEqual([]);
     expect(["conf", "mntr", "srvr", "stat"].includes(word) ? [0] : [2, 4]).toContain(code);
@@ -37,7 +38,7 @@ describe.each(layouts)("a healthy ensemble's responses in %s", (_, layOut) => {
   });
 });
 
-test("the responses to all words together are healthy", async () => {
+slowTest("the responses to all words together are healthy", async () => {
   const words = Object.keys(recorded).filter((word) => word !== "mntr");
   const session = words.flatMap((word) => withCommands(word, "$")).join("\n");
   expect(await diagnose({ "all.txt": session, "mntr.txt": withCommands("mntr", "$").join("") })).toMatchObject({

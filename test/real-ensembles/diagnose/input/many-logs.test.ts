@@ -6,6 +6,7 @@ import type { LogRecord } from "../../../../src/real-ensembles/logs/records.ts";
 import { MergedLogs } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
 import { LogFile } from "../../../../src/real-ensembles/logs/servers/log-file.ts";
 import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
+import { slowTest } from "../../../support/tiers.ts";
 
 const dayMs = 86_400_000;
 const days = 300;
@@ -44,7 +45,7 @@ describe("the work for rolled logs grows with the number of files, not with its 
     expect(counter.reads).toBeLessThan(30 * days);
   });
 
-  test("the merge puts files given newest first in order without looking at later files", async () => {
+  slowTest("the merge puts files given newest first in order without looking at later files", async () => {
     const counter = { reads: 0 };
     const files = Array.from({ length: days }, (_, at) => {
       const records = countReads(recordsOf(days - 1 - at), counter);
@@ -65,7 +66,7 @@ describe("the work for rolled logs grows with the number of files, not with its 
   });
 });
 
-test("rolled files give the same elections and findings as the same lines in one file", async () => {
+slowTest("rolled files give the same elections and findings as the same lines in one file", async () => {
   const { diagnose } = await import("../../../../src/library/logs.ts");
   const day = readFileSync(new URL("../../../../fixtures/special-logs/rolled/one-day.log", import.meta.url), "utf8");
   const dates = Array.from({ length: 40 }, (_, at) => new Date(Date.UTC(2018, 0, 1 + at)).toISOString().slice(0, 10));

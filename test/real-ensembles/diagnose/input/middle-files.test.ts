@@ -9,7 +9,7 @@ import { decodeAllText } from "../../../../src/real-ensembles/diagnose/input/pee
 import { Period } from "../../../../src/real-ensembles/diagnose/model/period.ts";
 import { commitPattern } from "../../../../src/real-ensembles/logs/patterns/commits.ts";
 import { readLog } from "../../../../src/real-ensembles/logs/read/read-log.ts";
-import { sample, sampleEach } from "../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
 
 const nameOf = (day: number) => `zookeeper.log.${30 - day}`;
 const lineOf = (
@@ -140,7 +140,7 @@ sampleEach<[string, Files, number]>([
   expect(await readDays({ ...files, ...others }, [13])).toMatchObject([{ records }]);
 });
 
-test("after a failed start and a day without clients, the next commit ends the absence", async () => {
+slowTest("after a failed start and a day without clients, the next commit ends the absence", async () => {
   const texts: Record<number, string> = { 13: readRecording("damaged-log"), 14: lineOf(14, "no news") };
   const report = await diagnose(rotate((text, day) => texts[day] ?? text));
   expect(report).toContain("2026-11-15 23:00:00  S1 serves clients.");

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { cfg } from "../support/log-builder.ts";
 import { diagnoseFiles } from "../support/test-rule.ts";
 
@@ -48,7 +49,7 @@ spec:
           image: zookeeper:3.9
 `;
 
-test.each([
+sampleEach([
   ["PersistentVolume", 0],
   ["NetworkPolicy", 4],
 ])("a %s next to a StatefulSet gives the exit code %i", async (kind, expected) => {

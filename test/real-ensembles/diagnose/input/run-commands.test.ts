@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { serverLines } from "../support/compose-builder.ts";
 
 const listOption = `-e "ZOO_SERVERS=${serverLines()}"`;
@@ -8,7 +9,7 @@ const command = (sid: number, id: number | string = sid) =>
 
 const diagnose = (...lines: string[]) => run(["diagnose", "-"], { stdin: `${lines.join("\n")}\n` });
 
-test.each([
+sampleEach([
   ["has -h", command(3, 2)],
   ["goes to another host", command(3, 2).replace("docker", "docker -H ssh://c")],
   ["has a shell variable for another setting", command(3, 2).replace("-d", "-e ZOO_LOG4J_PROP=$LEVEL")],
@@ -17,7 +18,7 @@ test.each([
   expect([code, out]).toEqual([1, expect.stringContaining("[duplicate-sid]")]);
 });
 
-test.each([
+sampleEach([
   ["takes its id from the shell", command(3, "$ID")],
   ["has an unknown switch", command(3).replace("-e", "--new-switch -e")],
   ["has its options in a variable", command(3).replace("-d", "$OPTIONS")],
@@ -61,7 +62,7 @@ test.each([
   expect([result.code, result.out.includes("[myid-missing]")]).toEqual([code, code === 1]);
 });
 
-test.each([
+sampleEach([
   ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg", false],
   ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,destination=/conf/zoo.cfg", false],
   ["/srv/zk:/conf:ro", "type=bind,target=/conf,source=/srv/zk,readonly", false],

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../../src/index.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { readRecording, standalone } from "../../../suites/incidents/same-answer/inputs.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { follows, leads, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 
@@ -13,7 +14,7 @@ const diagnoseFiles = async (files: Files): Promise<Diagnosis> => JSON.parse(awa
 const errorsOf = async (files: Files) =>
   (await diagnoseFiles(files)).findings.flatMap(({ kind, severity }) => (severity === "error" ? kind : []));
 
-test("an older copy of the logs hides no outage, and invents none", async () => {
+slowTest("an older copy of the logs hides no outage, and invents none", async () => {
   const { logs } = readRecording("fixtures/incidents/35-term-leader");
   const collect = (folder: string, share: number) =>
     Object.fromEntries(
@@ -49,7 +50,7 @@ describe("a myid file", () => {
     expect(await errorsOf({ ...compose, "zoo2/data/myid": "1\n" })).toContain("duplicate-sid");
   });
 
-  test("is no duplicate of its copy in an earlier collection", async () => {
+  slowTest("is no duplicate of its copy in an earlier collection", async () => {
     const log = logOf(1, starts(0, 1), ...follows(1, 1, 3));
     const collect = (folder: string) => ({ [`${folder}/logs/zk.log`]: log, [`${folder}/data/myid`]: "1\n" });
     const both = { ...collect("monday/zk1"), ...collect("tuesday/zk1") };
@@ -87,7 +88,7 @@ describe("configurations with different members", () => {
   });
 });
 
-test("a transaction that is applied twice is no digest mismatch, even if the log is rotated after it", async () => {
+slowTest("a transaction that is applied twice is no digest mismatch, even if the log is rotated after it", async () => {
   const entries = readRecording("fixtures/incidents/3170-power-cut").logs[0]?.entries ?? [];
   const cut = entries.findIndex((entry) => /digest/i.test(entry) && / - (WARN|ERROR)/.test(entry));
   expect(cut).toBeGreaterThan(0);

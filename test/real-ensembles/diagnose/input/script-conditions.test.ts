@@ -2,7 +2,7 @@ import { execFileSync } from "node:child_process";
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns } from "../../../support/tiers.ts";
 import { serverLines } from "../support/compose-builder.ts";
 
 const start = (name: number | string, id = name, options = "") =>
@@ -173,7 +173,7 @@ test.each([
   expect(await diagnose(`${list}\n${commands}`)).toMatchObject({ code: 0, err: "" });
 });
 
-test.each([
+sampleEach([
   `change\n${start(1, "$ID")}`,
   `time change\n${start(1, "$ID")}`,
   `prepare() { change; }\nprepare\n${start(1, "$ID")}`,

@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { broken, follows, leads, looks, losesLeader, rejoins, starts } from "../support/ensemble-logs.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
@@ -201,7 +202,7 @@ const boots = (seconds: number): LogEntry => [seconds, "maxCnxns is not configur
 const blocked: LogEntry = [200, "Command ruok is not executed because it is not in the whitelist."];
 const noEpoch = "java.lang.InterruptedException: Timeout while waiting for epoch from quorum";
 
-test.each<[string, LogEntry[]]>([
+sampleEach<[string, LogEntry[]]>([
   ["repeated-elections", at([20, 21, 22, 23, 24], took)],
   ["stopped-outside", at([30, 60, 90, 120, 150], boots)],
   ["command-blocked", [...at([30, 60, 90, 120, 150], boots), blocked]],
@@ -253,7 +254,7 @@ const failsToStart = onThread("main", [
 ]);
 const restarts = onThread("main", starts(30, 1)) + ofPeer(1, ...rejoins(31, 1, 3));
 
-test.each([
+sampleEach([
   ["is over once a member has started, and all serve", restarts, []],
   ["stays if no member has started since", "", ["error myid-missing"]],
   ["stays if a member does not serve", restarts + ofPeer(2, ...looks(40, 2)), ["error myid-missing"]],

@@ -4,7 +4,7 @@ import { parseAllDocuments, stringify } from "yaml";
 import { maxConfigLength } from "../../../../src/real-ensembles/diagnose/input/peek.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
-import { sampleRuns } from "../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
 import { srvr } from "../support/case-inputs.ts";
 import { composeText, officialServices } from "../support/compose-builder.ts";
 import { cfg } from "../support/log-builder.ts";
@@ -53,11 +53,11 @@ const layouts = [
     diagnose(Object.fromEntries(text.split(/^---\n/m).map((document, index) => [`${"abc"[index]}.yaml`, document]))),
 ];
 
-test.each(faulty)("faulty setup %# has a problem in every layout", async (text) => {
+sampleEach(faulty)("faulty setup %# has a problem in every layout", async (text) => {
   for (const diagnoseIn of layouts) expect(await diagnoseIn(text)).toMatchObject({ code: 1, err: "" });
 });
 
-test("a syntax error in one line never makes a faulty setup pass", property, async () => {
+slowTest("a syntax error in one line never makes a faulty setup pass", property, async () => {
   const brokenTexts = faulty.flatMap((text) =>
     text.split("\n").flatMap((line, index, lines) => typos.map((typo) => lines.with(index, typo(line)).join("\n"))),
   );
@@ -76,7 +76,7 @@ test("a syntax error in one line never makes a faulty setup pass", property, asy
 
 const invalid = withPods(5).replace("replicas: 5", 'replicas: "5');
 
-test("the report, the JSON and the error name the line that could not be read", async () => {
+slowTest("the report, the JSON and the error name the line that could not be read", async () => {
   const files = { "zk.yaml": invalid };
   expect(await diagnose(files)).toMatchObject({
     code: 4,
@@ -89,14 +89,14 @@ test("the report, the JSON and the error name the line that could not be read", 
   ]);
 });
 
-test.each([
-  srvr("zk-0", "leader"),
-  cfg([1, 2, 3]),
-])("other healthy input does not vouch for invalid YAML (%#)", async (other) => {
-  const { code, out } = await diagnose({ "zk.yaml": invalid, "other.txt": other });
-  expect(code).toBe(4);
-  expect(out).not.toContain("No problem found");
-});
+sampleEach([srvr("zk-0", "leader"), cfg([1, 2, 3])])(
+  "other healthy input does not vouch for invalid YAML (%#)",
+  async (other) => {
+    const { code, out } = await diagnose({ "zk.yaml": invalid, "other.txt": other });
+    expect(code).toBe(4);
+    expect(out).not.toContain("No problem found");
+  },
+);
 
 test("an object without a kind is named", async () => {
   const { code, err } = await diagnose({ "zk.yaml": withPods(5).replace("kind: StatefulSet", "Kind: StatefulSet") });
@@ -110,7 +110,7 @@ test("an invalid Secret of another program is named, but is not quoted and chang
   expect(out + err).not.toContain("c2VjcmV0");
 });
 
-test.each([withPods(3), composeText(officialServices())])("text around valid YAML is no error (%#)", async (text) => {
+sampleEach([withPods(3), composeText(officialServices())])("text around valid YAML is no error (%#)", async (text) => {
   for (const paste of [
     asReport(text),
     `${asReport(text)}It affects two\nservices: Kafka and Solr.\n`,
@@ -126,7 +126,7 @@ test.each([withPods(3), composeText(officialServices())])("text around valid YAM
     expect(await diagnose({ "paste.txt": paste })).toMatchObject({ code: 0, err: "" });
 });
 
-test.each([
+sampleEach([
   ["kind: StatefulSet", "kind StatefulSet", 26],
   ["  replicas: 5", "replicas 5", 31],
   ["  replicas: 5", "\treplicas: 5", 31],
@@ -136,7 +136,7 @@ test.each([
   expect(err).toContain(`report.md:${line}:`);
 });
 
-test.each([
+sampleEach([
   [3, 0],
   [5, 1],
 ])("a tab inside a pasted script is valid (%i pods)", async (pods, code) => {
@@ -158,7 +158,7 @@ test("a value that goes on in the first column hides no problem", async () => {
   expect(findings).toMatchObject([{ kind: "duplicate-sid" }]);
 });
 
-test("an invalid override file is named once", async () => {
+slowTest("an invalid override file is named once", async () => {
   const files = { "compose.yaml": composeText(officialServices()), "compose.override.yaml": "services:\n  a: 'b\n" };
   for (const given of [["compose.yaml"], Object.keys(files)]) {
     const { code, err } = await run(["diagnose", ...given], { files });
@@ -171,7 +171,7 @@ const ensemble = composeText(officialServices());
 const perHost = joinDocuments(...Object.values(officialServices()).map((zk) => composeText({ zk })));
 const webService = composeText({ web: { image: "nginx" } });
 
-test.each([
+sampleEach([
   ["another service", joinDocuments(ensemble, webService)],
   ["volumes", joinDocuments("volumes:\n  data: {}\n", ensemble)],
   ["a client's Pod", joinDocuments(ensemble, "apiVersion: v1\nkind: Pod\nmetadata: {name: shell}\n")],
@@ -222,7 +222,7 @@ test("a --- between two services is named", async () => {
   expect(await diagnose({ "zk.yml": text })).toMatchObject({ code: 4, err: expect.stringContaining("zk.yml:4:1:") });
 });
 
-test("simulate merges the documents of one project, and refuses those of several hosts", async () => {
+slowTest("simulate merges the documents of one project, and refuses those of several hosts", async () => {
   const simulate = (text: string) => run(["simulate", "zk.yml"], { files: { "zk.yml": text } });
   const { out } = await simulate(ensemble);
   expect(await simulate(joinDocuments(webService, ensemble))).toMatchObject({ code: 0, out, err: "" });
@@ -231,7 +231,7 @@ test("simulate merges the documents of one project, and refuses those of several
 
 const templated = statefulSet(3, "").replace("replicas: 3", "replicas: {{ .Values.count }}");
 
-test.each([
+sampleEach([
   templated,
   joinDocuments(headlessService, templated),
   `{{ if .Values.enabled }}\n${statefulSet(3, startScript + listVariable(3))}{{ end }}\n`,
@@ -265,7 +265,7 @@ test("simulate names invalid YAML, and refuses it if nothing else describes the 
   });
 });
 
-test("valid YAML is not called invalid where the search of a long paste ends", async () => {
+slowTest("valid YAML is not called invalid where the search of a long paste ends", async () => {
   const long = `${headlessService}  note: "${"x".repeat(maxConfigLength)}"\n`;
   const { err } = await diagnose({ "report.md": asReport(joinDocuments(withPods(3), long)) });
   expect(err).toContain("note:");

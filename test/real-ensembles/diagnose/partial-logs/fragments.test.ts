@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 const refusal = "java.net.ConnectException: Connection refused";
@@ -243,7 +244,7 @@ describe("grep output from a healthy restart is inconclusive", () => {
   const folder = `${import.meta.dirname}/../../../../fixtures/logs/follower-restarts`;
   const logs = [1, 2, 3].map((id) => [`zookeeper-${id}.log`, readFileSync(`${folder}/zookeeper-${id}.log`, "utf8")]);
 
-  test.each([/leader/i, /notification/i])("for the pattern %s", async (sought) => {
+  sampleEach([/leader/i, /notification/i])("for the pattern %s", async (sought) => {
     const files = Object.fromEntries(
       logs.map(([name, text = ""]) => [
         name,

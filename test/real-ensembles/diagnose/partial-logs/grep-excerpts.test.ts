@@ -3,7 +3,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleEach } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 
 type Lines = readonly string[];
 
@@ -85,7 +85,7 @@ describe("grep output", () => {
   });
 });
 
-test("a log that is followed by its own copy is read as one log", async () => {
+slowTest("a log that is followed by its own copy is read as one log", async () => {
   const files = transformLogs("leader-crash", (lines) => [...lines, ...lines]);
   expect(await summariseDiagnosis(files)).toEqual({ code: 0, kinds: [], why: undefined });
   const { err } = await run(["trace", "--list", ...Object.keys(files)], { files });

@@ -1,5 +1,6 @@
 /** Karaf's layout has ZooKeeper's package in every line, as output of `grep` has its word. */
 import { expect, test } from "vitest";
+import { slowTest } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { exactLayouts } from "../../logs/support/collectors.ts";
 import { parseRecordedLog } from "../../logs/support/layouts.ts";
@@ -16,7 +17,7 @@ function inKarafLayout(recording: string, pattern = /./): Files {
   );
 }
 
-test("whole logs in Karaf's layout get no caution after a plain crash", async () => {
+slowTest("whole logs in Karaf's layout get no caution after a plain crash", async () => {
   const { findings, situation } = await diagnoseFiles(inKarafLayout("observer-leader-crash"));
   expect(findings.map(({ kind }) => kind)).toContain("server-down");
   expect(situation.mayHideLoss).toBeUndefined();

@@ -1,6 +1,7 @@
 /** Tests log messages that were retyped, quoted, or copied without their context. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { cfg, logOf, refusedEntry } from "../support/log-builder.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";
 
@@ -17,7 +18,7 @@ async function diagnoseNote(text: string): Promise<{ code: number; kinds: string
   };
 }
 
-test.each([
+sampleEach([
   ["between backquotes", "We only see\n`Unable to load database on disk`\nin its log.\n", "database"],
   ["in bold", "**Unable to load database on disk**\n", "database"],
   [

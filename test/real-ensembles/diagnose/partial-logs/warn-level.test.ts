@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { parseRecordedLog } from "../../logs/support/layouts.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
@@ -31,14 +32,12 @@ async function diagnoseLogs(files: Record<string, string>) {
   return { code, findings };
 }
 
-test.each([
-  "leader-crash",
-  "rejoin-established",
-  "3.5.8-seq3-leader-killed",
-  "observer-leader-crash",
-])("%s: a server that was briefly away is not reported as down", async (name) => {
-  expect(await diagnoseLogs(warningsOf(name))).toEqual({ code: 4, findings: [] });
-});
+sampleEach(["leader-crash", "rejoin-established", "3.5.8-seq3-leader-killed", "observer-leader-crash"])(
+  "%s: a server that was briefly away is not reported as down",
+  async (name) => {
+    expect(await diagnoseLogs(warningsOf(name))).toEqual({ code: 4, findings: [] });
+  },
+);
 
 test("errors from closing connections are at most a note", async () => {
   const { code, findings } = await diagnoseLogs(warningsOf("3.8.0-reconfig-add-server"));

@@ -1,6 +1,7 @@
 // Advice must work as typed, so it names what it depends on.
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 const probe = `Name:             zk-0
 Namespace:        default
@@ -58,7 +59,7 @@ const cases = [
 const withoutSpaces = (text: string) => text.replace(/\s/g, "");
 
 describe.each(["en", "zh-CN"])("in %s, the output says that", (language) => {
-  test.each(cases)("%s", async (_, command, english, chinese) => {
+  sampleEach(cases)("%s", async (_, command, english, chinese) => {
     const files = { "probe.txt": probe, "compose.yml": standalone, "zoo.cfg": observerLine };
     const { out } = await run([...command.split(" "), "--lang", language], { files });
     expect(withoutSpaces(out)).toContain(withoutSpaces(language === "en" ? english : chinese));

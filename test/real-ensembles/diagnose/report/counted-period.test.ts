@@ -1,6 +1,7 @@
 import fc from "fast-check";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { runs } from "../../../support/property-runs.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../support/log-builder.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";
 
@@ -14,7 +15,7 @@ const failsToFollow = (leader: number, attempt: number): LogEntry[] => [
   ],
 ];
 
-test("the period covers every counted failure to follow, and the quote names the latest leader", async () => {
+slowTest("the period covers every counted failure to follow, and the quote names the latest leader", async () => {
   const leadersInTurn = fc.array(fc.constantFrom(2, 3), { minLength: 2, maxLength: 5 });
   const law = fc.asyncProperty(leadersInTurn, async (leaders) => {
     const log = logOf(1, ...leaders.flatMap(failsToFollow), [leaders.length * 10, "LOOKING"]);

@@ -1,6 +1,7 @@
 /** Tests that `diagnose` and `trace` report the same outage duration. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { runIn } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 const root = `${import.meta.dirname}/../../../..`;
 
@@ -12,16 +13,16 @@ async function outagesOf(name: string): Promise<{ diagnosed: number; shown: numb
   return { diagnosed: JSON.parse(diagnosis.out).changes[0].recoveryMs, shown: Number(shown) };
 }
 
-test.each([
-  "leader-crash",
-  "observer-leader-crash",
-])("%s: the diagnosis and the election table report the same outage duration", async (name) => {
-  const { diagnosed, shown } = await outagesOf(name);
-  // The two begin at different lines of the same moment: the lost connection, or "LOOKING".
-  expect(Math.abs(diagnosed - shown)).toBeLessThan(10);
-});
+sampleEach(["leader-crash", "observer-leader-crash"])(
+  "%s: the diagnosis and the election table report the same outage duration",
+  async (name) => {
+    const { diagnosed, shown } = await outagesOf(name);
+    // The two begin at different lines of the same moment: the lost connection, or "LOOKING".
+    expect(Math.abs(diagnosed - shown)).toBeLessThan(10);
+  },
+);
 
-test.each(["paused-leader", "partition"])("%s: the diagnosis adds syncLimit, 2 s, to the outage", async (name) => {
+sampleEach(["paused-leader", "partition"])("%s: the diagnosis adds syncLimit, 2 s, to the outage", async (name) => {
   const { diagnosed, shown } = await outagesOf(name);
   expect(Math.abs(diagnosed - shown - 2000)).toBeLessThan(50);
 });

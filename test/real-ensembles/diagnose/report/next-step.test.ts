@@ -1,6 +1,7 @@
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { cutEach, filesOf, joinedBy, logsAt, only, tails } from "../cuts/busy.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 
@@ -21,7 +22,7 @@ describe("an inconclusive report", () => {
     expect(code).toBe(4);
   });
 
-  test.each([
+  sampleEach([
     [["a:2888:3888", "b:2888:3888", "c:2888:3888"], "a:2182 b:2182 c:2182"],
     [["a:2888:3888;2182", "a:2889:3889;2183", "a:2890:3890;2184"], "a:2182 a:2183 a:2184"],
     [["a:2888:3888", "a:2889:3889", "a:2890:3890"], "HOST1:2181 HOST2:2181 HOST3:2181"],
@@ -63,7 +64,7 @@ describe("an inconclusive report", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["English", []],
   ["Chinese", ["--lang", "zh-CN"]],
 ])("the caution about data takes three lines and names explain, in %s", async (_language, flags) => {

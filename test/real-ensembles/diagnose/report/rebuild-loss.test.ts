@@ -1,10 +1,11 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { runIn } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 const withoutSpaces = (text: string) => text.replace(/\s/g, "");
 const frozen = "test/suites/released/frozen";
 
-test.each([
+sampleEach([
   ["fixtures/incidents/13-wipe-with-loss", "en", "discards all writes that the copied files lack, even newer ones."],
   ["fixtures/incidents/13-wipe-with-loss", "zh-CN", "较新的写入也不例外"],
   [`${frozen}/inputs/statefulset.yaml`, "en", "discards all writes that the chosen server lacks."],
@@ -14,7 +15,7 @@ test.each([
   expect(withoutSpaces(out)).toContain(withoutSpaces(warning));
 });
 
-test.each([
+sampleEach([
   ["en", "Follow the steps of the other rebuild in this report, with S3 as the source."],
   ["zh-CN", "按本报告中另一处重建的步骤操作，以 S3 为数据来源。"],
 ])("two fixes that need the same rebuild print its steps once: %s", async (language, reference) => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 
 type Files = Record<string, string>;
@@ -22,14 +23,14 @@ describe("a clone with the id of the leader", () => {
     expect(report).not.toMatch(/(?:start|stop) S2/i);
   });
 
-  test.each([
-    "Address already in use",
-    "Cannot assign requested address",
-  ])("is named by its log if its host is unknown: %s", async (error) => {
-    const report = await print(edit(edit(logs, /.*host\.name.*\n/g, ""), /Address already in use/g, error));
-    expect(report).toMatch(/restart S2 \(zk3\.log:\d+\)/i);
-    expect(report).not.toMatch(/(?:start|stop) S2(?! \(zk3)/i);
-  });
+  sampleEach(["Address already in use", "Cannot assign requested address"])(
+    "is named by its log if its host is unknown: %s",
+    async (error) => {
+      const report = await print(edit(edit(logs, /.*host\.name.*\n/g, ""), /Address already in use/g, error));
+      expect(report).toMatch(/restart S2 \(zk3\.log:\d+\)/i);
+      expect(report).not.toMatch(/(?:start|stop) S2(?! \(zk3)/i);
+    },
+  );
 });
 
 describe("a server that reconfig has removed", () => {
@@ -37,7 +38,7 @@ describe("a server that reconfig has removed", () => {
   const listOf = (...sids: number[]) => sids.map((sid) => `server.${sid}=zk${sid}:2888:3888:participant\n`).join("");
   const newest = { "zoo.cfg.dynamic.200000002": listOf(1, 3, 4) };
 
-  test.each([
+  sampleEach([
     ["both lists", { "zoo.cfg.dynamic.100000018": listOf(1, 2, 3, 4), ...newest }],
     ["the newest list", newest],
     ["no list", {}],
@@ -66,7 +67,7 @@ describe("with logs alone", () => {
   const withoutPrefixes = (files: Files) => edit(files, /^\[pod\/(zk-\d)\/zookeeper\]/gm, "$1 |");
   const withoutDomains = edit(logs, /\.zk-hs\.default\.svc\.cluster\.local/g, "");
 
-  test.each([
+  sampleEach([
     ["the prefixes", withoutDomains],
     ["the host names", withoutPrefixes(logs)],
   ])("data is saved before each stop if %s show pods", async (_, files) => {

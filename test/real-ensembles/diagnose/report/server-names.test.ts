@@ -1,6 +1,7 @@
 /** Tests that a server is reported by its name if its id is known only from that name. */
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 const loadFailureLog = `2026-01-30 06:11:20,733 [myid:] - ERROR [main:o.a.z.s.q.QuorumPeer@1210] - Unable to load database on disk
 java.io.IOException: The current epoch, 5, is older than the last zxid, 25769803802
@@ -23,7 +24,7 @@ async function readNamesAndHeadings(files: Record<string, string>): Promise<{ na
 
 const loadFailureHeading = (name: string) => `${name} cannot load its data`;
 
-test.each([
+sampleEach([
   ["only a file name, which may be a pod name", { "zk-1.log": loadFailureLog }, "1 zk-1", "zk-1"],
   ["a file name and a list of pods", { "pods.txt": pods, "zk-1.log": loadFailureLog }, "2 zk-1,1 zk-0,3 zk-2", "zk-1"],
   [

@@ -1,6 +1,7 @@
 import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { cfg, logOf } from "../support/log-builder.ts";
 
 const srvr = (mode: string) => readFileSync(`fixtures/status/${mode}/srvr.txt`, "utf8");
@@ -28,7 +29,7 @@ async function diagnose(files: Record<string, string>, ...options: string[]): Pr
   return out.replace(/\s+/g, " ");
 }
 
-test.each([
+sampleEach([
   ["its log", byLog, "restart the server."],
   ["its status", byStatus, "restart the server."],
   ["its log and Compose file", { ...byLog, ...compose }, "recreate the container, keeping its data volumes"],
@@ -41,7 +42,7 @@ test.each([
   expect(chinese.replaceAll(" ", "")).toContain("在它恢復之前，用戶端得不到服務。");
 });
 
-test.each([
+sampleEach([
   ["a server list", { ...byStatus, "zoo.cfg": misread([1, 2, 3]) }],
   ["a member's log without an election", { ...byStatus, "zk.log": logOf(2, [0, slowSync]) }],
   ["an election without ids", { ...byStatus, "zk.log": withoutId(logOf(1, [0, "LOOKING"], [1, "FOLLOWING"])) }],

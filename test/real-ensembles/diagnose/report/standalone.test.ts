@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { blocksToMarkdown } from "../../../../src/core/render/markdown.ts";
 import { buildDiagnosisBlocks } from "../../../../src/real-ensembles/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import type { LogEntry } from "../support/log-builder.ts";
 import { day, runsAlone, slowWrite, startsAlone, withoutId, works } from "../support/long-logs.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
@@ -39,7 +40,7 @@ describe("the opening", () => {
   const stopped =
     "The server may have stopped: it served at 2026-01-05 00:01:00, but a client's connection was refused at 00:10:00.";
 
-  test("says when the server last served", async () => {
+  slowTest("says when the server last served", async () => {
     const files = { "zookeeper.out": withoutId(...serves) };
     expect((await diagnoseFiles(files)).standalone).toEqual({ servedAt: "2026-01-05 00:01:00,000" });
     expect(await reportOf(files)).toMatch(/No problem found.* The server served until at least 2026-01-05 00:01:00\./);

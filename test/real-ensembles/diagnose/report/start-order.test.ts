@@ -10,7 +10,7 @@ import { formatDiagnosis } from "../../../../src/real-ensembles/diagnose/report/
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { findNameDifferences } from "../../../support/same-names.ts";
-import { sample } from "../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
 import { disks } from "../support/data-inputs.ts";
 import { broken, looks, starts, startsWith } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../support/log-builder.ts";
@@ -30,14 +30,14 @@ describe.each([
 ])("the real outage %s", (name, steps) => {
   const logs = readSpecialLogs(name);
 
-  test("gets one start order, and no fix has its own", async () => {
+  slowTest("gets one start order, and no fix has its own", async () => {
     const report = await print(logs);
     expect(report).toMatch(steps);
     expect(report.match(/Start order:/g)).toHaveLength(1);
     expect(report.slice(0, report.indexOf("Start order:"))).not.toMatch(/start (?:S\d|at least)|No action/i);
   });
 
-  test("gets the same order in Chinese", async () => {
+  slowTest("gets the same order in Chinese", async () => {
     const orderIn = async (language: string) =>
       (await print(logs, "--lang", language)).split("title=start-order::")[1] ?? "";
     expect(await orderIn("zh-CN")).toContain("启动顺序");
@@ -45,7 +45,7 @@ describe.each([
   });
 });
 
-test("two full disks get their fix once", async () => {
+slowTest("two full disks get their fix once", async () => {
   const files = readSpecialLogs("two-full");
   const { out } = await run(["diagnose", ...Object.keys(files)], { files });
   expect(out.match(/Add disk space on [^(]*/g)).toEqual(["Add disk space on S1 and S3 "]);
@@ -88,14 +88,15 @@ function readUntilLastStart(incident: string): Record<string, string> {
 }
 
 describe("while a leader serves", () => {
-  test.each([
-    13, 43, 2008, 4003,
-  ])("the data is saved before the start that lost writes in incident %i", async (seed) => {
-    const report = await print(readUntilLastStart(`${seed}-wipe-with-loss`));
-    expect(report).toMatch(/Do not start or restart any server yet.*\n1\. On every server, copy/);
-  });
+  sampleEach([13, 43, 2008, 4003])(
+    "the data is saved before the start that lost writes in incident %i",
+    async (seed) => {
+      const report = await print(readUntilLastStart(`${seed}-wipe-with-loss`));
+      expect(report).toMatch(/Do not start or restart any server yet.*\n1\. On every server, copy/);
+    },
+  );
 
-  test("the order of the data directories stops no server", async () => {
+  slowTest("the order of the data directories stops no server", async () => {
     const files = { ...readUntilLastStart("13-wipe-with-loss"), ...disks([5], [9], [5]) };
     const report = formatDiagnosis(await diagnoseFiles(files), "github", () => createStyle({}));
     expect(report).toContain("1. Start the servers only as the data directories allow");
@@ -240,7 +241,7 @@ test("if all voters are emptied, only the fix that restores the data starts serv
   expect(report).not.toContain("Start order");
 });
 
-test.each([
+sampleEach([
   ["en", "start order below"],
   ["zh-CN", "下面的启动顺序"],
 ] as const)("in %s, every line of a fix that starts a server refers to the order", (language, reference) => {

@@ -6,7 +6,7 @@ import { unknownSituation } from "../../../../src/real-ensembles/diagnose/report
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { formatDiagnosis } from "../../../../src/real-ensembles/diagnose/report/format.ts";
 import { run, runIn } from "../../../cli/fake-io.ts";
-import { sample } from "../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { disks, en, writesOf } from "../support/data-inputs.ts";
 import { broken, leads, looks, losesLeader, rejoins, startsWith } from "../support/ensemble-logs.ts";
@@ -36,12 +36,12 @@ describe("the caution about a wiped server", () => {
     "java.language.RuntimeException: My id 4 not in the peer list",
   ]);
 
-  test("has its own paragraph before the first fix, and points to the comparison of the data", async () => {
+  slowTest("has its own paragraph before the first fix, and points to the comparison of the data", async () => {
     expect(await print(outage)).toMatch(/\n- Caution: .*zk-elect explain.*\n- Fix: Start S1 and S2\.\n/);
     expect(await print(outage, "zh-CN")).toMatch(/\n- 注意：.*被清空.*zk-elect explain.*\n- .{2,4}：启动 S1、S2。\n/);
   });
 
-  test("begins with a copy, and names the absent voter if there is a leader", async () => {
+  slowTest("begins with a copy, and names the absent voter if there is a leader", async () => {
     expect(await print(outage)).toContain(
       "- Caution: before you start or repair a server, back up its dataDir and dataLogDir",
     );
@@ -50,7 +50,7 @@ describe("the caution about a wiped server", () => {
     );
   });
 
-  test("stands at the start of the voter, and not under an earlier finding", async () => {
+  slowTest("stands at the start of the voter, and not under an earlier finding", async () => {
     const report = await print(readLogs("fixtures/special-logs/promoted-in-turn"));
     expect(report).toMatch(/given twice.*- Fix: You can leave out the copy.*- Caution: [^\n]*\n- Fix: Start S1/s);
   });
@@ -62,7 +62,7 @@ describe("the caution about a wiped server", () => {
     expect(out.split(warning)).toHaveLength(2);
   });
 
-  test("is still in an annotation for GitHub if a resolved problem comes first", async () => {
+  slowTest("is still in an annotation for GitHub if a resolved problem comes first", async () => {
     const resolved = (await diagnoseFiles(readSpecialLogs("port-freed"))).findings.filter(({ past }) => past);
     expect(resolved).not.toEqual([]);
     const current = await diagnoseFiles(outage);
@@ -70,11 +70,11 @@ describe("the caution about a wiped server", () => {
     expect(formatDiagnosis(diagnosis, "github", () => createStyle({ language: "en" }))).toContain(warning);
   });
 
-  test("is given if the repair starts nothing", async () => {
+  slowTest("is given if the repair starts nothing", async () => {
     expect(await print(readSpecialLogs("port-blocked"))).toMatch(/Caution: .*\n- Fix: .*Open the election/);
   });
 
-  test("is left out only if every voter is known to be empty", async () => {
+  slowTest("is left out only if every voter is known to be empty", async () => {
     const { "zk3.log": third = "", ...others } = readSpecialLogs("loopback-first-start");
     expect(await print({ ...others, "zk3.log": third })).toMatch(/^(?!.*Caution).*\/etc\/hosts/s);
     expect(await print(others)).toContain(warning);
@@ -89,7 +89,7 @@ describe("the caution about a wiped server", () => {
     expect(await print({ "zk1.log": logOf(1, [0, slow]) })).toMatch(/^(?!.*Caution).*Warning.*Fix: /s);
   });
 
-  test("is given for a slow disk while a server is out", async () => {
+  slowTest("is given for a slow disk while a server is out", async () => {
     const { findings } = await diagnoseFiles({ "zk1.log": logOf(1, [0, slow]) });
     const diagnosis = { ...(await diagnoseFiles(outage)), findings };
     expect(formatDiagnosis(diagnosis, "github", () => createStyle({ language: "en" }))).toContain(warning);
@@ -106,13 +106,13 @@ describe("the caution about a wiped server", () => {
     expect(await print(files)).toMatch(/Caution: .*\n- Fix: Start S2 and S3/);
   });
 
-  test("is given if the input has only data directories", async () => {
+  slowTest("is given if the input has only data directories", async () => {
     const withHole = writesOf(1, 9).toSpliced(3, 1);
     const [, afterWarning] = (await print(disks([7], [9], [5], [5], [withHole]))).split(warning);
     expect(afterWarning).toContain("start only the other servers");
   });
 
-  test("is given if only a note starts a voter", async () => {
+  slowTest("is given if only a note starts a voter", async () => {
     const { out } = await runIn(join(import.meta.dirname, "../../../../fixtures/special-logs"), [
       "diagnose",
       "promoted-in-turn",
@@ -125,7 +125,7 @@ describe("the caution about a wiped server", () => {
     expect(await print(files)).toMatch(/Caution: before you start or repair.*start S1/s);
   });
 
-  test("is given for each ensemble", async () => {
+  slowTest("is given for each ensemble", async () => {
     const diagnosis = await diagnoseFiles(outage);
     const ensembles = ["prod", "test"].map((name) => ({ ...diagnosis, name, files: [] }));
     const report = formatDiagnosis({ ...diagnosis, ensembles }, "markdown", () => createStyle({ language: "en" }));
@@ -139,7 +139,7 @@ describe("the caution about a wiped server", () => {
     expect(report.split(warning)).toHaveLength(2);
   });
 
-  test.each([
+  sampleEach([
     ["the fix first saves and compares the disks", disks([7], [9], [12, "epoch"], [5], [5])],
     ["there is a start order", readSpecialLogs("empty-voter")],
     ["the input has only configurations", { "zoo.cfg": cfg([1, 2, 3]), myid: "4" }],
@@ -153,7 +153,7 @@ describe("the caution about a wiped server", () => {
     expect(report).not.toContain(warning);
   });
 
-  test("comes before every fix that starts a server", async () => {
+  slowTest("comes before every fix that starts a server", async () => {
     const diagnosis = await diagnoseFiles(outage);
     const situation: Situation = { ...unknownSituation, mayHideLoss: { observers: [] } };
     const reports = sample(samples, 300)
@@ -172,17 +172,14 @@ describe("while there is a leader, the caution", () => {
     Object.fromEntries(Object.entries(logs).filter(([file]) => sids.some((sid) => file.endsWith(`${sid}.log`))));
   const beforeStart = /Caution: before you start or repair.*\n- Fix: Start S2/;
 
-  test.each([
-    [[1, 2, 3]],
-    [[1, 3]],
-    [[2, 3]],
-    [[1, 2]],
-    [[3]],
-  ])("is given if a restarted voter has helped to elect it without S2, by the logs of %j", async (sids) => {
-    expect(await print(select(elected, sids))).toMatch(beforeStart);
-  });
+  sampleEach([[[1, 2, 3]], [[1, 3]], [[2, 3]], [[1, 2]], [[3]]])(
+    "is given if a restarted voter has helped to elect it without S2, by the logs of %j",
+    async (sids) => {
+      expect(await print(select(elected, sids))).toMatch(beforeStart);
+    },
+  );
 
-  test.each([
+  sampleEach([
     ["follower", [1, 2, 3], readSpecialLogs("follower-dead")],
     ["follower", [1, 2], readSpecialLogs("follower-dead")],
     ["follower", [2], readSpecialLogs("follower-dead")],
@@ -193,14 +190,14 @@ describe("while there is a leader, the caution", () => {
     expect(await print(select(logs, sids))).toMatch(/^(?!.*Caution).*Fix: Start S3/s);
   });
 
-  test.each([
-    "with-promoted-observers",
-    "with-reconfigured-members",
-  ])("is left out after a plain crash of a leader that the electors joined late, in %s", async (name) => {
-    expect(await print(readLogs(`fixtures/logs/${name}`))).toMatch(
-      /^(?!.*Caution: before you start or repair).*Fix: .*start S\d/is,
-    );
-  });
+  sampleEach(["with-promoted-observers", "with-reconfigured-members"])(
+    "is left out after a plain crash of a leader that the electors joined late, in %s",
+    async (name) => {
+      expect(await print(readLogs(`fixtures/logs/${name}`))).toMatch(
+        /^(?!.*Caution: before you start or repair).*Fix: .*start S\d/is,
+      );
+    },
+  );
 
   const data = { zxid: "0x100000005", epoch: 1, leader: 3 };
   const startsFirst = (sid: number) => startsWith(0, sid, { ...data, leader: 2 });
@@ -263,7 +260,7 @@ describe("while there is a leader, the caution", () => {
     };
     const [tailOf1, tailOf3] = [logOf(1, ...again(1).slice(1)), logOf(3, ...again(3).slice(1))];
 
-    test.each([
+    sampleEach([
       ["whole logs", whole],
       ["a tail, if a peer has heard from that process before", { ...whole, "zk1.log": tailOf1 }],
     ])("is left out for %s", async (_, files) => {
@@ -375,7 +372,7 @@ describe("a voter that starts empty", () => {
     return { "zk1.log": dropStart(first), "zk2.log": dropStart(second), "zk3.log": third };
   };
 
-  test.each(["first-start", "new-ensemble-firewall"])("is new in %s, but only whole logs show that", async (name) => {
+  sampleEach(["first-start", "new-ensemble-firewall"])("is new in %s, but only whole logs show that", async (name) => {
     expect(await listUnsafe(readSpecialLogs(name))).toBeUndefined();
     expect(await listUnsafe(rotate(name))).toEqual([3]);
   });
@@ -405,7 +402,7 @@ describe("a voter that starts empty", () => {
     expect(await listUnsafe(logs)).toBeUndefined();
   });
 
-  test("has lost data if it had created a transaction log", async () => {
+  slowTest("has lost data if it had created a transaction log", async () => {
     expect(await print(readSpecialLogs("all-emptied"))).toMatch(
       /^\*\*Writes may be lost.*S1, S2 and S3 restarted with less data/s,
     );
@@ -414,7 +411,7 @@ describe("a voter that starts empty", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["before", "REPAIR", { action: "restore" }],
   ["after", undefined, { action: "compare", why: "maybe-rebuilt" }],
 ] as const)("one emptied server's log leads to a restore only until the rebuild: %s", async (_, until, dataAdvice) => {
@@ -456,7 +453,7 @@ describe("data directories", () => {
   const withOlderDisk = disks([7], [9], [5]);
   const order = /Stop S3, if running.*copy the version-2 folders.*Start only S1 and S2,.*Wait up to/s;
 
-  test("give the order if a disk is older but not empty", async () => {
+  slowTest("give the order if a disk is older but not empty", async () => {
     const report = await print({ ...outage, ...withOlderDisk });
     expect(report).toContain("Fix: Follow the start order below.\n");
     expect(report).toMatch(order);
@@ -507,14 +504,14 @@ describe("a report with a start order", () => {
     expect(out).not.toContain("No problem");
   });
 
-  test("announces the order, but tells the cause first", async () => {
+  slowTest("announces the order, but tells the cause first", async () => {
     expect(await print(readSpecialLogs("two-full"))).toMatch(
       /read the start order below.*Add disk space.*Start order:/s,
     );
   });
 });
 
-test("no finding about the servers of a failed ensemble says that no action is needed", () => {
+slowTest("no finding about the servers of a failed ensemble says that no action is needed", () => {
   const fixes = sample(
     samples.filter(({ kind }) => kind !== "stand-alone"),
     300,

@@ -4,6 +4,7 @@ import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { findingKinds } from "../../../../src/real-ensembles/diagnose/model/finding-kinds.ts";
 import { rules } from "../../../../src/real-ensembles/diagnose/rules/index.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { cfg } from "../support/log-builder.ts";
 import { checkInvalid, checkValid, requireCases } from "../support/test-rule.ts";
 
@@ -70,7 +71,7 @@ describe("testRule fails", () => {
     await expect(checkValid("even-ensemble", { name: "", files })).rejects.toThrow("not used");
   });
 
-  test("if an invalid case is not reported as described", async () => {
+  slowTest("if an invalid case is not reported as described", async () => {
     await checkInvalid("even-ensemble", even);
     await expect(checkInvalid("even-ensemble", odd)).rejects.toThrow();
     await expect(checkInvalid("even-ensemble", { ...even, finding: { severity: "error" } })).rejects.toThrow();

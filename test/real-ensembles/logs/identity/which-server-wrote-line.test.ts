@@ -164,7 +164,7 @@ describe("attributing lines to servers", () => {
     ]);
   });
 
-  test("the number of distinct writers is bounded", async () => {
+  slowTest("the number of distinct writers is bounded", async () => {
     const log = Array.from({ length: 5000 }, (_, name) => `a${name} | ${apache("1", "LOOKING")}`).join("");
     const streams = new Set((await read(log)).records.map(({ stream }) => stream));
     expect(streams.size).toBe(1000);

@@ -6,7 +6,7 @@ import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/e
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
 import { LineReader } from "../../../../src/real-ensembles/logs/read/line-parser.ts";
 import type { Entry } from "../../../../src/real-ensembles/logs/records.ts";
-import { slowTest } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { logsFolder, parseLoggedMessage, read } from "../support/recordings.ts";
 
 const vote = { leader: 3, zxid: 0x100000008n, peerEpoch: 1, electionEpoch: 2 };
@@ -265,7 +265,7 @@ const sampleMessages: [version: string, message: string, entry: Entry][] = [
   ["3.6", "zookeeper.fastleader.maxNotificationInterval=60000", { kind: "interval", which: "max", ms: 60000 }],
 ];
 
-test.each(sampleMessages)("a message is parsed (%s): %s", async (_, message, entry) => {
+sampleEach(sampleMessages)("a message is parsed (%s): %s", async (_, message, entry) => {
   expect(await parseLoggedMessage(message)).toEqual([entry]);
 });
 

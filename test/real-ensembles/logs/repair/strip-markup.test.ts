@@ -76,7 +76,7 @@ slowTest.each<[string, (text: string) => string]>([
   expect(await diagnoseChangedLogs(change)).toEqual(await diagnoseChangedLogs((text) => text));
 });
 
-test("exceptions are found if entries have a prefix of fields and their stack traces do not", async () => {
+slowTest("exceptions are found if entries have a prefix of fields and their stack traces do not", async () => {
   const fields = await diagnoseChangedLogs((text) =>
     text.replace(/^(\d{4}\S+ \S+) .*?@\d+\] - /gm, "$1 tid=main level=INFO msg="),
   );

@@ -1,8 +1,9 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { recordings } from "../support/recordings.ts";
 
-test("a log copied without its first characters is read like the original", async () => {
+slowTest("a log copied without its first characters is read like the original", async () => {
   const logs = recordings.find(({ name }) => name === "no-quorum")?.logs ?? [];
   const outputOf = async (length: number) => {
     const files = Object.fromEntries(logs.map(({ file, text }) => [file, text.slice(length)]));

@@ -82,7 +82,7 @@ describe("chunks", () => {
 
 // `npm run bench -- hostile-input` measures how long these take.
 describe("long lines", () => {
-  test("long lines are truncated and reported", async () => {
+  slowTest("long lines are truncated and reported", async () => {
     const long = "LOOKING LEADING Notification ".repeat(1_000_000);
     const log = Buffer.concat([Buffer.from(looking), Buffer.from(`${linePrefix}${long}\n`), Buffer.from(looking)]);
     const { records, warnings } = await read(log, { piece: 1 << 20 });
@@ -152,7 +152,7 @@ describe("bytes that are not text", () => {
     expect(records).toHaveLength(junk.length);
   });
 
-  test("any bytes are read without an error", async () => {
+  slowTest("any bytes are read without an error", async () => {
     const pieces = fc.array(
       fc.oneof(
         fc.uint8Array({ maxLength: 40 }),

@@ -8,6 +8,7 @@ import type { ServerStates } from "../../../../src/real-ensembles/logs/server-st
 import type { StateContext } from "../../../../src/real-ensembles/logs/server-states/state-context.ts";
 import { maxChanges, StateRecorder } from "../../../../src/real-ensembles/logs/server-states/state-recorder.ts";
 import { shiftTimestamp } from "../../../../src/real-ensembles/logs/time/shift-timestamp.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { broken, follows, leads, looks, losesLeader, starts } from "../../diagnose/support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 
@@ -125,7 +126,7 @@ test("starting a server that already runs is no restart", async () => {
   expect(states.changesOf(1).at(-1)).toMatchObject({ state: "serving", ms: at(1.5) });
 });
 
-test("the record keeps only the latest changes of a long log, and says since when it is complete", async () => {
+slowTest("the record keeps only the latest changes of a long log, and says since when it is complete", async () => {
   const cycles = Array.from({ length: maxChanges }, (_, count) => count * 2);
   const entries = cycles.flatMap((seconds): LogEntry[] => [
     [seconds, "Peer state changed: following - broadcast"],

@@ -5,7 +5,7 @@ import type { LogRecord } from "../../../../src/real-ensembles/logs/records.ts";
 import { openFiles } from "../../../../src/real-ensembles/logs/servers/open-files.ts";
 import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 import { runs } from "../../../support/property-runs.ts";
-import { slowTest } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 
 const startMs = Date.UTC(2026, 10, 22, 10);
 
@@ -108,7 +108,7 @@ describe("the files of one server", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["a download of the same name", { "zk.log": lines(0, 5, "2"), "zk (1).log": lines(20, 25, "") }],
   ["a download without an id", { "zk.log": lines(0, 5, ""), "zk (1).log": lines(20, 25, "") }],
   [

@@ -2,6 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { run } from "../../../../src/library/simulate.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 
 interface Partition {
   leader: number | null;
@@ -127,7 +128,7 @@ async function pairValues(name: string) {
 
 const isLeaderEpoch = (label: string) => label.endsWith("leader epoch");
 
-test.each(names)("%s differs from the real servers only where that is known", async (name) => {
+sampleEach(names)("%s differs from the real servers only where that is known", async (name) => {
   const pairs = await pairValues(name);
   const differences = pairs
     .filter(({ label, real, simulated }) => real !== simulated && !isLeaderEpoch(label))
@@ -143,7 +144,7 @@ test("the manual counts the recordings that agree, and explains each of the othe
   for (const name of differing) expect(readFileSync("docs/accuracy.md", "utf8")).toContain(`| \`${name}\` |`);
 });
 
-test("as many leader epochs differ as the README of the recordings says", async () => {
+slowTest("as many leader epochs differ as the README of the recordings says", async () => {
   const pairs = (await Promise.all(names.map(pairValues))).flat();
   const epochs = pairs.filter(({ label }) => isLeaderEpoch(label));
   const differing = epochs.filter(({ real, simulated }) => real !== simulated);

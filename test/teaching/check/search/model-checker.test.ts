@@ -3,6 +3,7 @@ import { createSeededRandom } from "../../../../src/core/simulation/seeded-rando
 import { searchBreadthFirst } from "../../../../src/teaching/check/search/breadth-first.ts";
 import { IdOverflowError, IdTable, type Model } from "../../../../src/teaching/check/search/model.ts";
 import { walkRandomly } from "../../../../src/teaching/check/search/random-walks.ts";
+import { slowTest } from "../../../support/tiers.ts";
 
 /** A square grid. Action 0 moves right and action 1 moves up. Label 1 is at (2, 1), and label 2 is in the far corner. */
 function grid(size: number): Model {
@@ -31,7 +32,7 @@ function overflowingGrid(actions: number): Model {
   };
 }
 
-test("the search finds every state and edge of a grid that outgrows the first hash table", () => {
+slowTest("the search finds every state and edge of a grid that outgrows the first hash table", () => {
   const { paths, ...counts } = searchBreadthFirst(grid(300), { maxStates: 1_000_000 });
   expect(counts).toEqual({ states: 90_000, edges: 2 * 300 * 299, depth: 598, complete: true });
   expect(paths.get(1)).toEqual([0, 0, 1]);

@@ -1,6 +1,6 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { sampleRuns } from "../../../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../../../support/tiers.ts";
 import { read } from "../../../scenario/helpers.ts";
 import { flagsOf } from "../../helpers.ts";
 
@@ -73,7 +73,7 @@ const stories = fc.constantFrom(english, chinese).chain(({ marks, size, setups, 
   }),
 );
 
-test("clauses give the same steps with commas as with full stops, or are refused", async () => {
+slowTest("clauses give the same steps with commas as with full stops, or are refused", async () => {
   let compared = 0;
   const property = fc.asyncProperty(stories, async ({ clauses, mixed, marks }) => {
     const texts = [
@@ -88,7 +88,7 @@ test("clauses give the same steps with commas as with full stops, or are refused
   expect(compared).toBeGreaterThan(10);
 });
 
-test.each([
+sampleEach([
   ["三个节点，节点1的zxid是100，节点2和节点3的zxid都是99，同时启动", "--servers 3 --zxid 100,99,99"],
   ["三台服务器，1号的zxid是5，2号的zxid是6，3号的zxid是7，启动集群，谁当选？", "--servers 3 --zxid 5,6,7"],
   ["Five servers, S4 and S5 are observers, all start together.", "--servers 5 --observers 4,5"],
@@ -100,7 +100,7 @@ test.each([
   expect(await flagsOf(text)).toBe(flags);
 });
 
-test.each([
+sampleEach([
   ["3号是leader，现在挂了", "--leader 3 --fail 3"],
   ["3号是leader，zxid都是8，现在挂了", "--zxid 8 --leader 3 --fail 3"],
   ["3号是leader，宕机的同时5号也宕机了", "--leader 3 --fail 3,5"],
@@ -128,7 +128,7 @@ test.each([
   expect(await flagsOf(`Five servers. ${text}`)).toBeUndefined();
 });
 
-test.each([
+sampleEach([
   ["五台服务器", "，", "。", "1号的zxid是5，2号的zxid是6，3号的zxid是7"],
   ["3台服务器", "，", "。", "1号的zxid是5，2号的zxid是6，3号的zxid是7，同时启动"],
   ["Five servers", ", ", ". ", "S1 has zxid 5, S2 has zxid 6, S3 has zxid 7"],

@@ -1,10 +1,11 @@
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { flagsOf } from "../../helpers.ts";
 
 const led = "Three servers. S3 leads.";
 
-test.each([
+sampleEach([
   "The link between S1 and S3 fails.",
   "The connection between servers 1 and 3 is cut off.",
   "S1 loses its connection to S3.",
@@ -24,7 +25,7 @@ test("the leader stays if one of its links fails, and no note calls that sentenc
   expect(err.trim().split("\n")).toEqual([expect.stringContaining("your text was understood as")]);
 });
 
-test.each([
+sampleEach([
   ["1号和2号失联。", "--partition 1,2/3"],
   ["1号与2号被隔离。", "--partition 1,2/3"],
   ["1号和2号同时断开连接。", "--partition 1,2/3"],
@@ -42,7 +43,7 @@ test.each([
   expect(await flagsOf(`${led} ${sentence}`)).toBe(`--servers 3 --leader 3 ${steps}`);
 });
 
-test.each([
+sampleEach([
   "The link to the leader fails.",
   "The link from S1 to S3 fails.",
   "The link between S1 and S3 hangs.",

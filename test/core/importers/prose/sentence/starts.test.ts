@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 
-test.each([
+sampleEach([
   [
     "服务器1启动，投自己一票，没有其他机器响应，所以它一直是LOOKING状态。服务器2启动，与服务器1交换选票，两台服务器都投给2，但没有过半。服务器3启动，三票过半，当选Leader。服务器4启动，只能当Follower。服务器5启动，同上，当小弟。",
     "--servers 5 --start 1,2,3,4,5",

@@ -4,7 +4,7 @@ import { sampleEach } from "../../../../support/tiers.ts";
 import { read } from "../../../scenario/helpers.ts";
 import { flagsOf } from "../../helpers.ts";
 
-test.each([
+sampleEach([
   ["Five servers. S5 is the leader. Stop the S1, S2 containers.", "--fail 1,2"],
   ["Five servers. S5 is the leader. Kill S1, S2 and S3 processes.", "--fail 1,2,3"],
   ["五台服务器，5号是leader，停掉5号，4号随后宕机", "--fail 5 --fail 4"],
@@ -20,7 +20,7 @@ test.each([
   expect(await flagsOf(text)).toBe(`--servers 5 --leader 5 ${steps}`);
 });
 
-test.each([
+sampleEach([
   ["Start S1, S2 and S3 that have zxid 8", "--servers 3 --zxid 8"],
   ["Four servers S1, S2, S3 and S4, start them in turn.", "--servers 4 --start 1,2,3,4"],
   ["五台服务器，同时启动1号、2号和3号，之后2号宕机，谁会胜出？", "--servers 5 --start 1+2+3 --fail 2"],
@@ -116,7 +116,7 @@ test("a state after a shared zxid is refused, because it may be for one server o
   await expect(read("S1, S2: zxid 8 (down); S3: zxid 7; S4: zxid 7; S5: zxid 7", "f")).rejects.toThrow(/S2/);
 });
 
-test.each([
+sampleEach([
   ["服务器1、服务器2：zxid=8；服务器3：zxid=7。谁是leader？", "--servers 3 --zxid 8,8,7"],
   ["S1 S2 zxid=8 S3 zxid=7", "--servers 3 --zxid 8,8,7"],
   ["There are 5 servers. S1, S2: zxid 8; S3: zxid 9. Who wins?", "--servers 5 --zxid 8,8,9,-,-"],

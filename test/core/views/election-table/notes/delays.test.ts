@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sample } from "../../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { readPrintedTable } from "../../../referee/printed-table.ts";
 import { seeds } from "../../../referee/runs.ts";
 import { print, printRandom } from "../print-table.ts";
@@ -10,7 +10,7 @@ const unwrap = (text: string) => text.replace(/\s+/g, " ");
 const timedOut = "timed out waiting for S1 (syncLimit).";
 const lostMajority = "S1 noticed that it had lost its majority.";
 
-test.each([
+sampleEach([
   ["--pause 1", `Why 10 s later? S2 and S3 ${timedOut} Clients`],
   ["--partition 1", `Why 10 s later? S2 and S3 ${timedOut} ${lostMajority}`],
   ["--partition 3 --heal", `Step 1 Why 10 s later? S3 ${timedOut}`],
@@ -22,7 +22,7 @@ test.each([
   expect(unwrap(await print(`--servers 3 --leader 1 ${steps}`))).toContain(note);
 });
 
-test("a second delay of the same length gets a note only if it has another cause", async () => {
+slowTest("a second delay of the same length gets a note only if it has another cause", async () => {
   const countNotes = async (steps: string) =>
     (await print(`--servers 3 --leader 3 ${steps}`)).split("Why 10 s").length - 1;
   expect(await countNotes("--pause 3 --resume 3 --pause leader")).toBe(1);
@@ -53,7 +53,7 @@ test("a leader that gives up is not said to have waited for its remaining follow
   expect(text).not.toContain("disconnected");
 });
 
-test("a note on a delay stands in a step with such a row, and each delay has one by then", async () => {
+slowTest("a note on a delay stands in a step with such a row, and each delay has one by then", async () => {
   let checked = 0;
   for (const seed of someSeeds) {
     const { rows, notes } = readPrintedTable(await printRandom(seed, "-f markdown"), 1);

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleRuns } from "../../../../support/tiers.ts";
+import { sampleEach, sampleRuns } from "../../../../support/tiers.ts";
 
 async function print(flags: string): Promise<string> {
   return (await run(["simulate", ...flags.split(" ")])).out.replace(/\s+/g, " ");
@@ -33,7 +33,7 @@ test("a server that is cut off again gets another note", async () => {
   expect(text).toMatch(/Step 4 S5 stays LOOKING: it cannot reach the leader, S3\. It serves no clients\./);
 });
 
-test.each([
+sampleEach([
   "--servers 5 --start 1,2",
   "--servers 5 --start 1,2,3,4,5",
   "--servers 3 --leader 3 --fail 1,2 --write 1",

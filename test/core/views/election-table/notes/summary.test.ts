@@ -9,6 +9,7 @@ import {
 import { findRowsOfAllSteps } from "../../../../../src/core/views/election-table/rows/build-rows.ts";
 import type { StepRows } from "../../../../../src/core/views/election-table/rows/row.ts";
 import { findSteps } from "../../../../../src/core/views/election-table/rows/select-steps.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type Ensemble, traceOf } from "../../scripted-trace.ts";
 import {
   type Case,
@@ -162,7 +163,7 @@ test("a split before the first start does not blame the servers that are off", a
   ]);
 });
 
-test.each([
+sampleEach([
   ["--start 3", "until S3 started,"],
   ["--start 2", "until S2 came back,"],
   ["--start 3 --lang zh", "S3 启动后"],

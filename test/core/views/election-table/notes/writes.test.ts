@@ -13,6 +13,7 @@ import {
 } from "../../../../../src/core/views/election-table/notes/writes.ts";
 import type { StepRows } from "../../../../../src/core/views/election-table/rows/row.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { readPageData } from "../../../../teaching/page/page-data.ts";
 import { at } from "../../statements.ts";
 import { rowOf } from "../wording/helpers.ts";
@@ -24,7 +25,7 @@ async function runSimulate(flags: string, files: Record<string, string> = {}): P
 
 const unconfirmed = "no client was told";
 
-test("a lost write that only a minority had is described as never confirmed", async () => {
+slowTest("a lost write that only a minority had is described as never confirmed", async () => {
   expect(await runSimulate("--servers 5 --zxid 9,9,8,8,8 --start 3+4+5,1,2")).toContain(unconfirmed);
   expect(await runSimulate("--servers 5 --zxid 9,8,8,8,8 --leader 1 --fail 1 --restart 1")).toContain(unconfirmed);
 });
@@ -73,7 +74,7 @@ async function runExplain(flags: string): Promise<string> {
 // Real servers deleted every acknowledged znode in this case.
 const emptyQuorum = "--zxid 1:15,0,0 --start 2+3,1";
 
-test("every view reports the writes that a quorum of empty disks deletes, and begins with the loss", async () => {
+slowTest("every view reports the writes that a quorum of empty disks deletes, and begins with the loss", async () => {
   const lost = "15 writes are lost that may have been acknowledged";
   const table = await runSimulate(emptyQuorum);
   expect(table).toMatch(new RegExp(`^S3 becomes and stays the leader; ${lost}`));
@@ -89,7 +90,7 @@ test("every view reports the writes that a quorum of empty disks deletes, and be
 
 const oddStart = "A real ensemble reaches the given epochs and zxids only through a bug such as ZOOKEEPER-4643.";
 
-test.each([
+sampleEach([
   "--zxid 8,10,9 --epoch 2,1,1",
   "--zxid 8,10,9 --epoch 2,1,1 --start 1+2+3 --fail 1",
   "--zxid 9,9,8 --epoch 2,1,2 --down 1",
@@ -116,7 +117,7 @@ servers:
   - { sid: 4, zxid: 9, epoch: 1, group: 1, weight: 2 }
 steps: [{ start: [2, 3] }, { fail: [2], at: epoch-written, for: 1 }, { fail: [3] }, { start: [2, 4] }]`;
 
-test.each([
+sampleEach([
   ["a wipe", "--zxid 9,9,7 --start 3 --wipe 2 --start 2"],
   ["a wipe beside odd values", "--zxid 8,10,9 --epoch 2,1,1 --wipe 3 --start 1+3"],
   ["a crash after the new epoch is written", "crash.yaml"],

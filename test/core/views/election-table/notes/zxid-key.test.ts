@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { messages } from "../../../../../src/core/messages/election-table.en.ts";
 import { ZxidKey } from "../../../../../src/core/views/election-table/notes/zxid-key.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { otherWrite, start, withZxids, wording, write } from "../note-scripts.ts";
 
 async function print(command: string, columns = 80): Promise<string> {
@@ -64,7 +65,7 @@ describe("a new form of zxid is explained once", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["simulate", "higher zxid (1:0 is from a later epoch than 5)"],
   ["simulate --lang zh", "zxid 更大（1:0 所在的 epoch 比 5 的新）"],
   ["simulate --format svg", ">newer zxid<"],

@@ -12,7 +12,7 @@ import { loadJsonSchema } from "../../../../../src/wiring/json-schemas.ts";
 import { run, runAndGetErrors, runIn } from "../../../../cli/fake-io.ts";
 import { recorded } from "../../../../real-ensembles/replay/support/trace-logs.ts";
 import { root } from "../../../../support/manual.ts";
-import { sample, slowTest } from "../../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { type PrintedRow, readPrintedTable, readServers } from "../../../referee/printed-table.ts";
 import { seeds } from "../../../referee/runs.ts";
 import { randomPlainScenario, randomScenario } from "../../../referee/scenarios.ts";
@@ -86,7 +86,7 @@ test("only the labels are translated", async () => {
   );
 });
 
-test("a saved trace and the library give the same document as the simulation", async () => {
+slowTest("a saved trace and the library give the same document as the simulation", async () => {
   const text = await print("simulate late-joiner -f document");
   expect(await print("table - -f document", await print("simulate late-joiner --json"))).toBe(text);
   expect(await table("late-joiner", { format: "document" })).toBe(text);
@@ -101,7 +101,7 @@ test("--step keeps the step's rows and the state before them, and the leader is 
   expect(part.leader).toBe(3);
 });
 
-test("a long run hides no step, and merges no round", async () => {
+slowTest("a long run hides no step, and merges no round", async () => {
   const { rows } = await documentOf(`simulate --servers 3 --leader 3${" --stop leader --start leader".repeat(9)}`);
   const electing = rows.filter(({ round }) => round === 2).map(({ step }) => step);
   expect(electing).toEqual([1, 3, 5, 7, 9, 11, 13, 15, 17]);
@@ -223,7 +223,7 @@ async function traceLogs(name: string, flags: string): Promise<string> {
   return out;
 }
 
-test("real logs give no initial values, because they do not record each write", async () => {
+slowTest("real logs give no initial values, because they do not record each write", async () => {
   expect(JSON.parse(await traceLogs("leader-crash", "-f document")).initial).toBeNull();
 });
 
@@ -234,7 +234,7 @@ test.each(sample(recorded))("the document of the logs %s fits its table and sche
   expect(accepts(schema, document)).toBe(true);
 });
 
-test("a row from logs has no step, but its election and its timestamp", async () => {
+slowTest("a row from logs has no step, but its election and its timestamp", async () => {
   const { rows }: ElectionTableDocument = JSON.parse(await traceLogs("leader-crash", "--all -f document"));
   const endings = rows.filter(({ label }) => /is elected|joins/.test(label));
   expect(endings.map(({ step, election, at }) => [step, election, at?.slice(11, 19)])).toEqual([
@@ -256,7 +256,7 @@ test("the size of a quorum is null if the members are a guess", async () => {
 
 // Refusals
 
-test.each([
+sampleEach([
   ["late-joiner --protocol raft", ["--json", "--format csv", "explain --format document"]],
   ["grow-badly", ["--json", "explain --format document"]],
   ["late-joiner --messages", ["--format csv"]],

@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { findRowsOfAllSteps } from "../../../../../src/core/views/election-table/rows/build-rows.ts";
 import { fitRows, splitFirstRounds } from "../../../../../src/core/views/election-table/rows/collapse-rows.ts";
 import type { Row } from "../../../../../src/core/views/election-table/rows/row.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { simulateScenario, viewOfLines } from "../../../referee/runs.ts";
 import { allStart, allVote, logs, traceOf } from "../../scripted-trace.ts";
 import { print } from "../print-table.ts";
@@ -95,7 +96,7 @@ test.each<Case<number[] | undefined>>([
 
 const classroom = "--servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --fail 5 --restart 5";
 
-test.each([
+sampleEach([
   ["three elections", classroom, 3],
   ["three elections among hidden steps", `${classroom}${" --write 1".repeat(12)}`, 3],
   [

@@ -3,6 +3,7 @@ import { describe, expect, test } from "vitest";
 import { findRowsOfAllSteps } from "../../../../../src/core/views/election-table/rows/build-rows.ts";
 import { addDataRows, showOrigins } from "../../../../../src/core/views/election-table/rows/data-rows.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { readPrintedTable } from "../../../referee/printed-table.ts";
 import { allVote, logs, traceOf } from "../../scripted-trace.ts";
 import { type Case, led, twoVote, wait } from "./scripts.ts";
@@ -38,7 +39,7 @@ describe("the row zxid", () => {
     ]);
   });
 
-  test("is left out for a vote that a shortened join does not show", async () => {
+  slowTest("is left out for a vote that a shortened join does not show", async () => {
     const command = "simulate --start 1,2,3,4,5 --stop leader --start leader --stop all --start 5,4,3,2,1";
     expect(await printFlat(command)).toMatch(/down FOLLOWING LEADING 7\. S3 is back.* S2 is back and joins/);
     expect(await printFlat(`${command} --full`)).toContain("down FOLLOWING LEADING zxid 1:0 1:0 7. S3 is back");
@@ -48,7 +49,7 @@ describe("the row zxid", () => {
     expect(await print("simulate --servers 3 --start 1,2,3 --fail 2 -f svg")).toContain("zxid; S3 1:0. 4. S2 fails");
   });
 
-  test("shows what the empty cells began with if the votes are too narrow to show it", async () => {
+  slowTest("shows what the empty cells began with if the votes are too narrow to show it", async () => {
     const command = "simulate --servers 9 --start 1+2+3+4+5+6+7+8,9 --fail 8";
     expect(await dataRowsOf(command, 80)).toEqual(["zxid 0 0 0", "zxid 1:0"]);
     expect(await dataRowsOf(command, 140)).toEqual(["zxid 1:0"]);
@@ -76,7 +77,7 @@ describe("the row zxid", () => {
     expect(rows).toEqual(["zxid 0 1:3 1:3", "zxid 0 1:5 1:5"]);
   });
 
-  test("replaces the note on a snapshot that decides nothing, which explain keeps", async () => {
+  slowTest("replaces the note on a snapshot that decides nothing, which explain keeps", async () => {
     const flags = "--servers 4 --start 1,2,3,4 --fail 1,3";
     expect(await printFlat(`simulate ${flags}`)).not.toContain("got zxid 1:0");
     expect(await printFlat(`explain ${flags}`)).toContain("got zxid 1:0 from a snapshot");
@@ -120,7 +121,7 @@ describe("the row epoch", () => {
     expect(text).toContain("epoch 1 0 0");
   });
 
-  test("is left out if only equal epochs compete", async () => {
+  slowTest("is left out if only equal epochs compete", async () => {
     const text = await printFlat("simulate --servers 5 --start 1,2,3,4,5 --fail 3");
     expect(text).toContain("zxid 1:0 5. S5 starts");
     expect(text).not.toMatch(/epoch \d \d/);
@@ -131,7 +132,7 @@ describe("an adopted vote whose candidate has other values by now", () => {
   const restart = "simulate --servers 4 --start 2+3+4 --pause 3 --fail 4 --restart 4";
   const join = "simulate --servers 3 --zxid 5:21,5:21,4:32 --start 2+3,1 --full";
 
-  test.each([
+  sampleEach([
     [restart, "S4 adopted an old vote for S4: higher zxid (1:0 > 0)"],
     [`${restart} --lang zh-CN`, "S4 改投 S4（采纳了旧选票）：zxid 更大（1:0 > 0）"],
     [join, "S1 adopted an old vote for S2 from epoch 5: same zxid, higher server id (2 > 1)"],
@@ -178,7 +179,7 @@ describe("counts", () => {
     expect(text).not.toContain("stays LOOKING");
   });
 
-  test.each([
+  sampleEach([
     ["simulate", "en", "group"],
     ["explain", "en", "group"],
     ["simulate", "zh-CN", "组"],
@@ -208,7 +209,7 @@ describe("sentences", () => {
     expect(text).not.toContain("S2 is back and joins");
   });
 
-  test.each([
+  sampleEach([
     "--servers 3 --leader 2 --fail 1,3 --restart 1",
     "--servers 5 --leader 1 --fail 2 --fail 3 --fail 4 --restart 2",
   ])("say that reads stop too once the leader has given up: %s", async (flags) => {

@@ -1,13 +1,13 @@
 /** Tests that each row of zxids has a reason to be there. */
 import { expect, test } from "vitest";
-import { sample } from "../../../../support/tiers.ts";
+import { sample, slowTest } from "../../../../support/tiers.ts";
 import { readPrintedTable } from "../../../referee/printed-table.ts";
 import { seeds } from "../../../referee/runs.ts";
 import { print, printRandom } from "../print-table.ts";
 
 const someSeeds = sample(seeds.slice(0, 100), 15);
 
-test("in a row of zxids with empty cells, each value is in the next vote of its server", async () => {
+slowTest("in a row of zxids with empty cells, each value is in the next vote of its server", async () => {
   let checked = 0;
   for (const seed of someSeeds) {
     const { rows } = readPrintedTable(await printRandom(seed, "--full -f markdown"), 1);
@@ -25,7 +25,7 @@ test("in a row of zxids with empty cells, each value is in the next vote of its 
   expect(checked).toBeGreaterThan(0);
 });
 
-test("a zxid that only a hidden step votes with gets no row", async () => {
+slowTest("a zxid that only a hidden step votes with gets no row", async () => {
   const text = await print(`--servers 3 --start 1,2,3${" --stop leader --start leader".repeat(9)}`);
   expect(text).toMatch(/steps \d+ to \d+ are hidden/);
   expect(text).not.toMatch(/zxid .*\n steps/);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { findSteps } from "../../../../../src/core/views/election-table/rows/select-steps.ts";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { readPageData } from "../../../../teaching/page/page-data.ts";
 import { type Ensemble, traceOf } from "../../scripted-trace.ts";
 import { type Case, leaves, led, split, wait, write } from "./scripts.ts";
@@ -42,7 +42,7 @@ test.each([
   expect(await print(`simulate ${outage} -f ${format}`)).toContain(text);
 });
 
-test("the page has a caption for a missing leader, a refused write and a wrong turn", async () => {
+slowTest("the page has a caption for a missing leader, a refused write and a wrong turn", async () => {
   const page = async (flags: string) => JSON.stringify(readPageData(await print(`simulate ${flags} -f html`)));
   const text = await page(outage);
   expect(text).toContain('"caption":"No leader: too few voters are running (1 of 3)."');
@@ -67,7 +67,7 @@ test.each([
 
 const articles = "--servers 5 --zxid 8,8,8,7,7 --epoch 1 --leader 3";
 
-test.each([
+sampleEach([
   [`${articles} --fail 2,3,5`, "--restart 5", "(4, 7)", "S4 changed its vote to S1: higher zxid (8 > 7)"],
   [`${articles} --fail 4,5 --write 1 --fail 3`, "--restart 5", "(1, 9)", "same zxid, higher server id (2 > 1)"],
   ["--servers 4 --leader 4 --partition 1,2/3,4", "--heal", "(1, 0)", "same zxid, higher server id (2 > 1)"],
@@ -107,7 +107,7 @@ test("a note does not repeat the row of zxids", async () => {
   expect(await print(`explain ${healed}`)).toContain("lacked");
 });
 
-test("voting that cannot win takes one row, except with --full or --step", async () => {
+slowTest("voting that cannot win takes one row, except with --full or --step", async () => {
   const rows = await printRows(healed);
   expect(rows).toContain("1.8 s later (2,1) (2,1) FOLLOWING FOLLOWING LEADING S2: 2");
   expect(rows.filter((row) => row.startsWith("round 2"))).toHaveLength(1);
@@ -124,7 +124,7 @@ test("no round number jumps", async () => {
   expect(rows.slice(-3, -1).map((row) => /^(next )?round( \d)?/.exec(row)?.[0])).toEqual(["round 1", "next round"]);
 });
 
-test("a join takes two rows even after a wrong turn, and one note gives its cost", async () => {
+slowTest("a join takes two rows even after a wrong turn, and one note gives its cost", async () => {
   expect((await printRows(wrongTurn)).slice(-2)).toEqual([
     "5. S2 is back LEADING (2, 3) FOLLOWING S1: 2, S2: 1",
     "S2 joins S1 LEADING FOLLOWING FOLLOWING",
@@ -144,7 +144,7 @@ test("a slide keeps the write that is lost and the wipe that lost it", async () 
   expect(slide).toContain("9. S2 loses its data");
 });
 
-test.each([
+sampleEach([
   ["--servers 3 --start 1+2+3", 2],
   ["--servers 3 --start 1+2+3", 5],
   ["--zxid 1:4,1:4,1:4 --leader 3 --write 1", 9],

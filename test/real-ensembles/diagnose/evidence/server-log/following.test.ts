@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import {
   broadcast,
   broken,
@@ -39,7 +40,7 @@ const twice = (...lines: Line[]) => repeat(lines, 0, 9);
 const thrice = (...lines: Line[]) => repeat(lines, 0, 9, 18);
 const copiesFor = (seconds: number) => [0, 9].map((from) => [from, finds(3), snap(), from + seconds, leaves(eof)]);
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["one closed connection before the sync", [finds(3), leaves(eof)], ""],
   ["two such attempts", twice(finds(3), leaves(eof)), "closed 2"],
   ["two lines about each attempt", twice(finds(3), leaves(eof), leaves(eof)), "closed 2"],
@@ -70,7 +71,7 @@ test.each<Case<string>>([
   expect(await problemsOf(lines)).toBe(expected);
 });
 
-test.each([
+sampleEach([
   [[3, 3], 3],
   [[1, 3], null],
   [[1, 3, 3], null],
@@ -92,7 +93,7 @@ test.each([
 const tries = (cause: string) => `Unexpected exception, tries=0, connecting to zk3/10.0.0.3:2888\n${cause}`;
 const timesOut = tries(connectTimeout);
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["its vote between timeouts", [timesOut, vote(3), discovery, maxCnxns, timesOut], "unreachable 1"],
   ["another peer's vote", [timesOut, vote(1)], ""],
   ["its vote before the timeouts", [vote(3), timesOut], ""],
@@ -115,7 +116,7 @@ test("several unreachable leaders are all named, and the first error about the l
   ]);
 });
 
-test.each<Case<boolean>>([
+sampleEach<Case<boolean>>([
   ["the same leader", [608, joins(3), leaves(eof)], true],
   ["ten minutes later", [609, joins(3), leaves(eof)], false],
   ["another leader", [18, joins(1), leaves(eof)], false],

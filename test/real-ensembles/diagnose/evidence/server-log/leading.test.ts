@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { slowTest } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { cfg } from "../../support/log-builder.ts";
 import {
   acknowledged,
@@ -47,7 +47,7 @@ test.each<Case<object[]>>([
   ).toMatchObject(expected);
 });
 
-test.each<Case<object>>([
+sampleEach<Case<object>>([
   ["two lines in one role", ["LEADING", noQuorum, 5, noQuorum], { failed: 1 }],
   [
     "an epoch timeout, in both forms",
@@ -91,7 +91,7 @@ test("a vote has switched only if a supporter chose another server in the same r
     expect(await switchesAfter(2, change), JSON.stringify(change)).toEqual([undefined]);
 });
 
-test.each<Case<number[]>>([
+sampleEach<Case<number[]>>([
   ["by its id", [follower(1), follower(3), closes(3)], [3]],
   ["by its connection", [from(1, follower(1)), from(3, follower(3)), goodbye(1)], [1]],
   ["by the id in GOODBYE", [follower(3), goodbye(9, "sid:3 ")], [3]],
@@ -147,7 +147,7 @@ test.each([
 
 const timesOut = handlerFails(readTimeout);
 
-test.each<Case<object>>([
+sampleEach<Case<object>>([
   ["the next closed connection", [timesOut, closes(3), closes(1)], { followers: [3], isLimitUnknown: true }],
   ["its thread", [from(1, timesOut), closes(3)], { followers: [1], isLimitUnknown: true }],
   ["a follower in sync", [acknowledged(3), timesOut, closes(3)], { followers: [3] }],
@@ -164,7 +164,7 @@ test.each<Case<object>>([
 const beforeId = failsBeforeId(eof);
 const unknownAddress = [from(9, closes(0)), from(9, handlerFails(eof))];
 
-test.each<[string, Line, atInfo: number, atWarn: number]>([
+sampleEach<[string, Line, atInfo: number, atWarn: number]>([
   ["surely, by the stack trace", beforeId, 1, 1],
   ["possibly, by an unknown address", unknownAddress, 1, 0],
   ["possibly, by one of each", [unknownAddress, beforeId], 1, 0],

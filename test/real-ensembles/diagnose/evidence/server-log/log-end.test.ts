@@ -1,5 +1,6 @@
 /** The last lines of a log count even if no pattern recognizes them. */
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { logOf } from "../../support/log-builder.ts";
 import { listProblems } from "../../support/small-ensembles.ts";
 import { diagnoseFiles, type Files } from "../../support/test-rule.ts";
@@ -24,7 +25,7 @@ const follows = (seconds: number) =>
 const request = "1 INFO Processing ruok command from /127.0.0.1:4000";
 const short = log(breaks, "", "6 INFO other");
 
-test.each<[string, Files, object]>([
+sampleEach<[string, Files, object]>([
   ["a few lines", short, { why: "few-lines", lines: 3 }],
   ["a few lines and their copy", { ...short, "copy/zk2.log": short["zk2.log"] }, { why: "few-lines", lines: 3 }],
   ["a few lines at level DEBUG", log(breaks, "6 DEBUG other"), { why: "few-lines" }],
@@ -66,7 +67,7 @@ test.each([
 
 const fails = `1 WARN ${leaves(refused)}`;
 
-test.each([
+sampleEach([
   ["no banner", textOf(fails), true],
   ["a banner above it", textOf(banner, fails), false],
   ["a banner below it", textOf(fails, banner), true],

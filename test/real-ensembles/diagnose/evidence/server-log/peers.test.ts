@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { srvr } from "../../support/case-inputs.ts";
 import { cfg } from "../../support/log-builder.ts";
 import {
@@ -36,7 +37,7 @@ const noSecureChannel = "Cannot open secure channel to 3 at election address zk3
 const noRoute = "java.net.NoRouteToHostException: No route to host";
 const cutVote = "Notification: my state:LOOKING";
 
-test.each<Case<number[]>>([
+sampleEach<Case<number[]>>([
   ["a vote", vote(3), [1]],
   ["a vote that is cut off", `${cutVote}; n.sid:3, n.st`, [1]],
   ["a vote of an unknown sender", cutVote, [1, 3]],
@@ -67,7 +68,7 @@ test.each([
 const fiveServers = { "zoo.cfg": cfg([1, 2, 3, 4, 5]) };
 const following = vote(1, { state: "FOLLOWING", leader: 3 });
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["a repeated vote", [start, vote(1), 5, vote(1)], "unheard"],
   ["a higher round", [following, 5, vote(1, { round: 2 })], "unheard"],
   ["a repeated report of a leader", [following, 5, following], "unheard"],
@@ -165,7 +166,7 @@ async function silencesOf(lines: Line, sentAt = [0, 10, 20, 30, 40, 50, 60]) {
   return findings.filter(({ peer, isHeard }) => peer === 1 && isHeard).map(({ silentMs }) => silentMs);
 }
 
-test.each<Case<(number | null)[]>>([
+sampleEach<Case<(number | null)[]>>([
   ["no vote", vote(3), [null]],
   ["a late first vote", repeat(vote(1), 40, 50), [40_000]],
   ["a gap between votes", [2, vote(1), 20, vote(3), repeat(vote(1), 40, 50)], [38_000]],
@@ -177,7 +178,7 @@ test.each<Case<(number | null)[]>>([
   expect(await silencesOf(lines)).toEqual(silences);
 });
 
-test.each<[string, receivedAt: number[], sentAt: number[], silences: number[]]>([
+sampleEach<[string, receivedAt: number[], sentAt: number[], silences: number[]]>([
   ["it sent often", [0, 30], [0, 20, 40], [30_000]],
   ["it paused as long", [0, 30], [0, 35, 40, 50], []],
   ["it stopped as long before the end", [0, 45], [0, 10], []],
@@ -189,7 +190,7 @@ test.each<[string, receivedAt: number[], sentAt: number[], silences: number[]]>(
   expect(await silencesOf(repeat(vote(1), ...receivedAt), sentAt)).toEqual(silences);
 });
 
-test.each<Case<number[][]>>([
+sampleEach<Case<number[][]>>([
   ["outgoing connections", [cannotOpen(1, tlsError), `${noSecureChannel}\n${tlsError}`], [[1, 3]]],
   ["a broken connection", [broken(1, tlsError), broken(3)], [[1]]],
   ["a broken connection after one without TLS", [broken(1), 5, broken(1, tlsError)], [[1]]],

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { logOf } from "../../support/log-builder.ts";
 import {
   broadcast,
@@ -48,7 +49,7 @@ test("a restart outdates the earlier errors of its own log only", async () => {
   expect(quoted.map(({ file, line }) => `${file}:${line}`).sort()).toEqual(["zk2.log:4", "zk4.log:1"]);
 });
 
-test.each([
+sampleEach([
   ["0x0", true],
   ["0x2", undefined],
 ])("an empty snapshot after thousands of others shows that a server started afresh: %s", async (zxid, fresh) => {
@@ -98,7 +99,7 @@ test.each<Case<number>>([
   expect(await findAll("repeated-elections", lines)).toMatchObject([{ elections }]);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["other lines", ["Peer state changed: following - discovery", broken(1), `shutdown Follower\n${bug}`], 4],
   ["UPTODATE", upToDate, 3],
   ["broadcast", broadcast, 3],

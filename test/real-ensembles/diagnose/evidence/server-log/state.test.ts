@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 import {
   aborts,
@@ -53,7 +54,7 @@ async function outcomeOf(lines: Line): Promise<string> {
   return parts.join(", ");
 }
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["an election", [start, looks], "election"],
   ["only a New election line", election(), "election"],
   ["only a vote in an election", vote(1), "election"],
@@ -87,7 +88,7 @@ test.each<Case<string>>([
   expect(await outcomeOf(lines)).toBe(outcome);
 });
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["a leader's vote", [looks, leadingVote, 2, leadingVote], "excerpt, elected"],
   [
     "a follower's vote, just after LEADING",
@@ -118,7 +119,7 @@ test.each<Case<string>>([
 const oldVote =
   "Notification: 1 (n.leader), 0x0 (n.zxid), 0x1 (n.round), LOOKING (n.state), 1 (n.sid), LOOKING (my state)";
 
-test.each<Case<boolean>>([
+sampleEach<Case<boolean>>([
   ["a start", start, false],
   ["a start at level WARN", maxCnxns, false],
   ["a new election", election(), false],
@@ -131,7 +132,7 @@ test.each<Case<boolean>>([
   expect(findings.map(({ support }) => Boolean(support.guessed))).toEqual([isGuess]);
 });
 
-test.each<Case<number[]>>([
+sampleEach<Case<number[]>>([
   ["OBSERVING", "OBSERVING", [1]],
   ["an observer's shutdown", "shutdown Observer", [1]],
   ["OBSERVING and a restart", ["OBSERVING", exit(1), start], [1]],
@@ -153,7 +154,7 @@ test.each<Case<number>>([
   expect(await findWith(config, "no-quorum", lines)).toHaveLength(count);
 });
 
-test.each<Case<number[] | undefined>>([
+sampleEach<Case<number[] | undefined>>([
   ["a commit", commit("Learner"), [2]],
   ["a phase", broadcast, undefined],
   ["a state before the commit", ["FOLLOWING", diff(), commit("Learner")], undefined],
@@ -210,7 +211,7 @@ const leaderLog = (seconds: number) => ({
   "zk3.log": logText(3, "LEADING", follower(1), quorum().replace("1, 2", "1, 3"), seconds, commit("Leader")),
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["includes the wait before its first timeout", [70, timeout(25600)], 12_800],
   ["includes all of the longest wait", [70, timeout(60000)], 60_000],
   ["goes on through a new round", [50, looks, 70, looks], 20_000],
@@ -224,7 +225,7 @@ test.each<Case<number>>([
   expect(await findWith(leaderLog(70), "left-out", lines)).toMatchObject([{ ms }]);
 });
 
-test.each([
+sampleEach([
   [
     [40, 20, 30],
     [0, 2],
@@ -238,18 +239,23 @@ test.each([
     [40, 40],
     [0, 1],
   ],
-])("of elections of %j s without a peer's vote, the longest and the last slow one are reported", async (durations, reported) => {
-  const elections = durations.map((seconds, index) => [
-    index * 600,
-    looks,
-    Array(3).fill(smallerId(3)),
-    index * 600 + seconds,
-    vote(1),
-    "FOLLOWING",
-  ]);
-  const findings = await findWith(config, "wildcard-address", elections);
-  expect(findings.map(({ first }) => first?.at?.slice(11, 16)).sort()).toEqual(reported.map((index) => `10:${index}0`));
-});
+])(
+  "of elections of %j s without a peer's vote, the longest and the last slow one are reported",
+  async (durations, reported) => {
+    const elections = durations.map((seconds, index) => [
+      index * 600,
+      looks,
+      Array(3).fill(smallerId(3)),
+      index * 600 + seconds,
+      vote(1),
+      "FOLLOWING",
+    ]);
+    const findings = await findWith(config, "wildcard-address", elections);
+    expect(findings.map(({ first }) => first?.at?.slice(11, 16)).sort()).toEqual(
+      reported.map((index) => `10:${index}0`),
+    );
+  },
+);
 
 test("a peer's silence is no error once it has voted in a later, longer election", async () => {
   const silent = (from: number, to: number) => [from, looks, Array(3).fill(smallerId(3)), to, vote(1), "FOLLOWING"];
@@ -269,7 +275,7 @@ test("a vote that arrives after an election does not make it a slow one", async 
 
 const ended = Array(3).fill([smallerId(3), broken(1)]);
 
-test.each<Case<string[]>>([
+sampleEach<Case<string[]>>([
   ["in the election count", [looks, ended], ["ends-at-once", "wildcard-address"]],
   ["before the first known state count", [ended, looks], ["ends-at-once", "wildcard-address"]],
   ["in an earlier role do not count", ["FOLLOWING", ended, looks], []],
@@ -292,7 +298,7 @@ test.each<Case<string>>([
 const portTaken = aborts("java.net.BindException: Address already in use");
 const failedStart = [start, maxCnxns, binding, portTaken, exit(1)];
 
-test.each<Case<boolean>>([
+sampleEach<Case<boolean>>([
   ["the leader logs 3 s later", [failedStart, 3, leadingVote], true],
   ["the leader logs after two attempts", [failedStart, failedStart, 3, leadingVote], true],
   ["the leader logs only at once", [failedStart, 2, leadingVote], false],
@@ -326,7 +332,7 @@ test("a missing client port is quoted from the first such line of the last proce
   expect(await findAll("no-client-port", closed, 5, start, closed, 6, closed)).toMatchObject([{ first: { line: 3 } }]);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["60 lines", Array(58).fill("other"), 1],
   ["61 lines", Array(59).fill("other"), 0],
   ["too much text to count the lines", Array(40).fill("word ".repeat(200)), 0],

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { logOf } from "../../support/log-builder.ts";
 import {
   broadcast,
@@ -34,7 +35,7 @@ const loses = [election(high), restartsAt(low)];
 const lossesOf = (lines: Line) => findAll("data-lost", vote(1), vote(3), lines);
 const onlyInSnapshot = [election(low), diff(low), snapshot(high), snap(high), restartsAt(low)];
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["a lower zxid", loses, "warning"],
   ["a lower zxid twice", [loses, restartsAt("0x0")], "warning"],
   ["a sync that kept the data", [election(high), snap(high), diff(low), restartsAt(low)], "warning"],
@@ -52,7 +53,7 @@ test("a snapshot alone proves no loss, because it may be incomplete", async () =
   expect(await lossesOf(onlyInSnapshot)).toEqual([]);
 });
 
-test.each<[string, Line]>([
+sampleEach<[string, Line]>([
   ["the same zxid", [election(low), restartsAt(low)]],
   ["no restart", [election(high), election(low)]],
   ["the start of an epoch", [election(nextEpoch), restartsAt(low)]],
@@ -71,7 +72,7 @@ test.each<[string, Line]>([
   expect(await lossesOf([lines, diff("0x0")])).toEqual([]);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["a newer snapshot", [snapshot(high), restartsAt(high), trunc(low)], 1],
   ["newer data that is loaded next", [trunc(low), loaded(high)], 1],
   ["a snapshot at that zxid", [snapshot(low), trunc(low), loaded(low), loaded(high)], 0],
@@ -81,7 +82,7 @@ test.each<Case<number>>([
   expect(await findAll("diverged", lines)).toMatchObject(Array(count).fill({ snapshot: high, truncated: low }));
 });
 
-test.each<Case<object[]>>([
+sampleEach<Case<object[]>>([
   ["an empty leader", [leaderVote("0x0", 2), snap()], [{ leader: 3, had: middle }]],
   ["an empty leader with a later epoch", [leaderVote("0x0", 0), snap(nextEpoch)], [{ leader: 3, had: middle }]],
   ["the leader that wrote the data", [leaderVote("0x0", 1), snap(high)], []],
@@ -106,7 +107,7 @@ function overwritesAfter(votes: Line, { sync = snap(low), voter = [] as Line } =
   return findWith(files, "overwritten", election(low), votes, 10, quorum(nextEpoch));
 }
 
-test.each([
+sampleEach([
   [snap(low), [{ isCut: false }]],
   [trunc(low), [{ isCut: true }]],
   [diff(low), []],
@@ -116,7 +117,7 @@ test.each([
 
 const lostByEmptyVote = { sids: [3], leader: 2, had: high, taken: low, emptyVoters: [1] };
 
-test.each<Case<boolean>>([
+sampleEach<Case<boolean>>([
   ["S1 proposes itself without data", vote(1), true],
   ["S1 has data", vote(1, { zxid: low }), false],
   ["S1 proposes another empty server", vote(1, { leader: 3 }), false],
@@ -128,7 +129,7 @@ test.each<Case<boolean>>([
   expect(await overwritesAfter(votes)).toMatchObject(isNeeded ? [lostByEmptyVote] : []);
 });
 
-test.each<Case<boolean>>([
+sampleEach<Case<boolean>>([
   ["it gets the winner's data", snap(low), true],
   ["it gets data of unknown age", snap(), true],
   ["it first gets older data", [snap("0x100000001"), diff(low)], false],
@@ -168,7 +169,7 @@ async function lowestRestoreEpoch(lines: Line): Promise<number | undefined> {
   return undefined;
 }
 
-test.each<Case<number | undefined>>([
+sampleEach<Case<number | undefined>>([
   ["its own vote", [vote(2, { epoch: 4 }), "FOLLOWING"], 5],
   ["other votes", [vote(1, { leader: 2, epoch: 4 }), vote(2, { leader: 1, epoch: 4 })], 3],
   [
@@ -184,7 +185,7 @@ test.each<Case<number | undefined>>([
   expect(await lowestRestoreEpoch([election(high), lines])).toBe(epoch);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["a new leader", [vote(1, { epoch: 4 }), vote(3), snap(high)], 6],
   ["a leader with newer data", snap(nextEpoch), 4],
   ["an established leader", [leaderVote(low, 6), snap()], 7],
@@ -208,7 +209,7 @@ test.each<Case<number>>([
 
 const established = leaderVote(low, 2);
 
-test.each<[string, before: Line, after: Line, abandoned: true | undefined]>([
+sampleEach<[string, before: Line, after: Line, abandoned: true | undefined]>([
   ["it could not join the leader", established, established, true],
   ["it then starts twice", established, [restartsAt("0x0"), established], true],
   ["it ran standalone", [standalone, established], [], true],

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -162,7 +163,7 @@ describe("the log of a client", () => {
   const at = "[2026-11-22 10:11:00,111]";
   const opening = `${at} INFO Opening socket connection to server zoo1/10.0.0.3:2181. (org.apache.zookeeper.ClientCnxn)`;
 
-  test.each([
+  sampleEach([
     [
       "refused",
       `${at} INFO Socket error occurred: zoo1/10.0.0.3:2181: Connection refused (org.apache.zookeeper.ClientCnxn)`,
@@ -228,7 +229,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
     });
   });
 
-  test.each([
+  sampleEach([
     ["too-long", null, "java.io.IOException: Packet len17315950 is out of range!"],
     ["foreign", "http", "java.io.IOException: Packet len 1213486160 is out of range!"],
     // These bytes are a TLS alert: the server expects TLS.

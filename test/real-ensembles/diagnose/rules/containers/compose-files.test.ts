@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import {
   composeFile,
   composeText,
@@ -9,18 +10,17 @@ import {
   services,
 } from "../../support/compose-builder.ts";
 
-test.each([
-  ["2182:2181"],
-  ["[::1]:2182:2181"],
-  [{ target: 2181, published: "2182" }],
-])("a client that uses the host's port is reported if the port is written as %j", async (port) => {
-  const diagnoseClient = (CONNECT: string) => {
-    const files = composeFile(officialServices({}, { ports: [port] }), { app: { environment: { CONNECT } } });
-    return run(["diagnose", "compose.yaml"], { files });
-  };
-  expect(await diagnoseClient("zk2:2182")).toMatchObject({ code: 1, out: expect.stringContaining("zk2:2182") });
-  expect(await diagnoseClient("zk2:2181")).toMatchObject({ code: 0 });
-});
+sampleEach([["2182:2181"], ["[::1]:2182:2181"], [{ target: 2181, published: "2182" }]])(
+  "a client that uses the host's port is reported if the port is written as %j",
+  async (port) => {
+    const diagnoseClient = (CONNECT: string) => {
+      const files = composeFile(officialServices({}, { ports: [port] }), { app: { environment: { CONNECT } } });
+      return run(["diagnose", "compose.yaml"], { files });
+    };
+    expect(await diagnoseClient("zk2:2182")).toMatchObject({ code: 1, out: expect.stringContaining("zk2:2182") });
+    expect(await diagnoseClient("zk2:2181")).toMatchObject({ code: 0 });
+  },
+);
 
 const bare = composeText(services(() => ({ image: images.official })));
 const ids = composeText(services((id) => ({ environment: { ZOO_MY_ID: id } })));
@@ -35,7 +35,7 @@ function runIn(project: Record<string, string>, command: string, ...flags: strin
   return run([command, "app/compose.yaml", ...flags], { files });
 }
 
-test.each<[string, Record<string, string>]>([
+sampleEach<[string, Record<string, string>]>([
   ["an override file", { "compose.yaml": bare, "compose.override.yml": composeText(officialServices()) }],
   [".env", { "compose.yaml": fromVariable, ".env": `LIST=${serverLines()}` }],
   [

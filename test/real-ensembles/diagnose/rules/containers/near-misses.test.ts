@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { configWith, srvr, terminal, threeServers } from "../../support/case-inputs.ts";
 import {
   addresses,
@@ -67,7 +68,7 @@ testWording(
 
 const withThirdHost = (host: string) => officialServices({ ZOO_SERVERS: serverLines().replace("zk3", host) });
 
-test.each([
+sampleEach([
   ["localhost", [{ sids: [1, 2], ids: [3], self: true, contained: true }]],
   ["0.0.0.0", [{ sids: [1, 2], ids: [3], self: true, contained: true }]],
   ["zk9", [{ sids: [1, 2, 3], ids: [3], hosts: ["zk9"], self: false, contained: true }]],

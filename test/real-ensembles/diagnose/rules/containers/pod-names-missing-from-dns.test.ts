@@ -1,6 +1,7 @@
 /** Tests Kubernetes manifests. Pods have DNS names only if the StatefulSet, its Service and the server lines match. */
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { logOf } from "../../support/log-builder.ts";
 
 const service = (name: string, labels: string, more = "  clusterIP: None\n") =>
@@ -30,7 +31,7 @@ test("a matching StatefulSet and Service are not reported", async () => {
   ).toEqual(["exit 0"]);
 });
 
-test("a Service that selects other pods is reported, even from a separate file", async () => {
+slowTest("a Service that selects other pods is reported, even from a separate file", async () => {
   const files = { "s.yaml": service("hs", "app: zoo"), "set.yaml": statefulSet("hs", servers("hs")) };
   expect(await summariseFindings(files)).toEqual(["exit 1", "pods-unnamed selector s.yaml:8,set.yaml:11"]);
   // This Service belongs to another application.
@@ -45,7 +46,7 @@ test("a Service that the server lines do not name, or that is not headless, is r
   expect((await summariseFindings({ "a.yaml": open }))[1]).toMatch(/^pods-unnamed address/);
 });
 
-test("numbers in Helm's exponent notation, or with a unit, are reported", async () => {
+slowTest("numbers in Helm's exponent notation, or with a unit, are reported", async () => {
   const long = `$ helm get manifest zk\n${statefulSet("hs", { ZOO_MAX_CLIENT_CNXNS: 'value: "6e+07"' })}`;
   expect(await summariseFindings({ a: long })).toEqual(["exit 1", "misread-value  a:20"]);
   expect((await run(["diagnose", "a"], { files: { a: long } })).out).toContain("60000000");

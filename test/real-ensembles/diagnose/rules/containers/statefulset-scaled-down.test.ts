@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { parse, stringify } from "yaml";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 
 const host = (pod: number) => `zk-${pod}.zk-hs.infra.svc.cluster.local`;
@@ -23,7 +24,7 @@ async function findRootCauses(files: Record<string, string>) {
   return (JSON.parse(out) as Diagnosis).findings.filter((one) => !("explained" in one));
 }
 
-test.each([
+sampleEach([
   ["0/1", 1, "error"],
   ["2/2", 2, "warning"],
 ])("a StatefulSet with fewer replicas than servers is reported: READY %s", async (ready, count, severity) => {
@@ -83,7 +84,7 @@ const onePodOf = (image: string, list: string) => ({
 const officialList = lines.map((line) => `${line};2181`).join(" ");
 const bareList = [0, 1, 2].map((pod) => `${host(pod)}:2888:3888`).join(" ");
 
-test.each([
+sampleEach([
   ["zookeeper:3.9", officialList, ["scaled-down"]],
   ["zookeeper:3.9", bareList, ["bad-variable"]],
   ["bitnami/zookeeper:3.9", bareList, ["scaled-down"]],
@@ -101,17 +102,20 @@ test("more pods are not advised if the running pod is standalone", async () => {
   expect(found.map(({ kind }) => kind)).toEqual(["stand-alone"]);
 });
 
-test("the fix for an unknown image first checks that it reads the server list, unless a log shows that", async () => {
-  const files = onePodOf("acme/zookeeper", officialList);
-  expect(await findRootCauses(files)).toMatchObject([{ basis: "inferred", unknownImage: "acme/zookeeper" }]);
-  const { out } = await run(["diagnose", "zk.yaml"], { files });
-  expect(out.replace(/\s+/g, " ")).toMatch(/"Mode: standalone", stop here.* kubectl -n infra scale/);
+slowTest(
+  "the fix for an unknown image first checks that it reads the server list, unless a log shows that",
+  async () => {
+    const files = onePodOf("acme/zookeeper", officialList);
+    expect(await findRootCauses(files)).toMatchObject([{ basis: "inferred", unknownImage: "acme/zookeeper" }]);
+    const { out } = await run(["diagnose", "zk.yaml"], { files });
+    expect(out.replace(/\s+/g, " ")).toMatch(/"Mode: standalone", stop here.* kubectl -n infra scale/);
 
-  const log = logOf(1, [0, "LOOKING"], unresolvedPodLine(1), unresolvedPodLine(2));
-  expect(await findRootCauses({ ...files, "zk-0.log": log })).toMatchObject([
-    { kind: "scaled-down", basis: "observed" },
-  ]);
-});
+    const log = logOf(1, [0, "LOOKING"], unresolvedPodLine(1), unresolvedPodLine(2));
+    expect(await findRootCauses({ ...files, "zk-0.log": log })).toMatchObject([
+      { kind: "scaled-down", basis: "observed" },
+    ]);
+  },
+);
 
 test("an election alone shows that an unknown image reads the server list", async () => {
   const found = await findRootCauses({
@@ -133,7 +137,7 @@ const styles: Record<string, (object: unknown) => string> = {
   "YAML with four spaces": (object) => stringify(object, { indent: 4 }),
 };
 
-test.each(Object.entries(styles))("the replicas of a StatefulSet are read from %s", async (_, write) => {
+sampleEach(Object.entries(styles))("the replicas of a StatefulSet are read from %s", async (_, write) => {
   const findIn = (text: string) => findRootCauses({ "zk.txt": write(parse(text)) });
   const evidence = [{ text: expect.stringMatching(/^"?replicas"?: ?1$/) }];
   expect(await findIn(onePod)).toMatchObject([{ kind: "scaled-down", count: 1, wanted: 3, evidence }]);
@@ -171,7 +175,7 @@ test("a finding that quotes a manifest on one line hides its passwords", async (
   expect(found).not.toContain("hunter2");
 });
 
-test.each([
+sampleEach([
   ["YAML", onePod],
   ["JSON", JSON.stringify(parse(onePod))],
 ])("the replicas in %s that Kustomize uses are not the number of pods", async (_, text) => {
@@ -192,7 +196,7 @@ test.each([
   expect(out).toMatch(note);
 });
 
-test("too few replicas in a Kustomize base are reported only if the logs confirm them", async () => {
+slowTest("too few replicas in a Kustomize base are reported only if the logs confirm them", async () => {
   const base = { "zk.yaml": onePod, "kustomization.yaml": "resources: [zk.yaml]\n" };
   const kindsWith = async (logs: Record<string, string>) =>
     (await findRootCauses({ ...base, ...logs })).map(({ kind }) => kind);
@@ -203,7 +207,7 @@ test("too few replicas in a Kustomize base are reported only if the logs confirm
   expect(await kindsWith({ "sets.txt": statefulSetList("3/3"), ...alone })).not.toContain("scaled-down");
 });
 
-test.each([
+sampleEach([
   ["kustomization.yaml", "{}", 0],
   ["Kustomization", "{}", 0],
   ["kustomization.yml", "{ app: other }", 1],

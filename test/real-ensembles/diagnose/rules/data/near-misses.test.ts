@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { srvr, startEntry, terminal } from "../../support/case-inputs.ts";
 import { logs, withConfig } from "../../support/data-inputs.ts";
 import { looks, startsWith } from "../../support/ensemble-logs.ts";
@@ -30,7 +31,7 @@ testExplains(
   logs([...emptiedLater, ...diverges], [], oldLeader(3)),
 );
 
-test.each([
+sampleEach([
   ["S2 had more", loses(1, fewer), loses(2, more), [2]],
   ["S1 has since been emptied", emptiedLater, loses(2, more), [2, 1]],
   ["both had the same", loses(1, fewer), loses(2, fewer), [1, 2]],

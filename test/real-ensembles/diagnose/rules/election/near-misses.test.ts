@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import {
   looking,
   lostLeaderEntry,
@@ -144,7 +145,7 @@ testExplains(
   "one-way",
   withConfig(logs([...stalls(), [50, "Notification time out: 400"]], hearsAtFirst(1))),
 );
-test("a missing peer is not blamed for the silence of a server that has left the election", async () => {
+slowTest("a missing peer is not blamed for the silence of a server that has left the election", async () => {
   const first: LogEntry[] = [...stalls(), oldVote(31, 4), oldVote(31, 5), oldVote(45, 4), refusedEntry(50, 4)];
   const fourth: LogEntry[] = [
     [30, "LOOKING"],
@@ -158,7 +159,7 @@ test("a missing peer is not blamed for the silence of a server that has left the
   expect(await listProblems(files)).toEqual(["error one-way"]);
 });
 
-test.each([
+sampleEach([
   ["the members are unknown", "never-synchronised", logs([...givesUp, ...stalls()])],
   ["the peer refuses at once", "never-synchronised", serverLog(1, ...givesUp, ...stalls(refusedEntry))],
   ["the leader accepted the connection", "cannot-follow", serverLog(1, ...failsTwice(readTimeout), ...stalls())],

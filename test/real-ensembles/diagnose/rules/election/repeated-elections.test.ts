@@ -5,6 +5,7 @@ import { InputStore } from "../../../../../src/real-ensembles/diagnose/facts/inp
 import { Collector } from "../../../../../src/real-ensembles/diagnose/input/collector.ts";
 import { Period } from "../../../../../src/real-ensembles/diagnose/model/period.ts";
 import type { ElectionSummary } from "../../../../../src/real-ensembles/logs/election-summary.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { logOf, notificationEntry, refusedEntry, timedOutEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -28,7 +29,7 @@ function election(number: number, minutes: number, reason: StateReason, joined =
 const diagnose = (...elections: ElectionSummary[]) =>
   diagnoseEnsemble(new Collector(new InputStore()).finish([], elections), new Period());
 
-test("the ten minutes with the most elections in a year are reported", () => {
+slowTest("the ten minutes with the most elections in a year are reported", () => {
   const hourly = Array.from({ length: 9000 }, (_, hour) => election(hour + 1, 60 * hour, "leader-lost"));
   const more = [1, 2, 3, 4].map((minutes) => election(9000 + minutes, 60 * 5000 + minutes, "leader-lost"));
   expect(diagnose(...hourly, ...more).findings).toMatchObject([

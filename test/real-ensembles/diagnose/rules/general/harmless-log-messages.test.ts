@@ -1,6 +1,7 @@
 /** Tests log lines that look like errors but show no problem with the servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { findingsOf, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 
 async function summariseFindings(text: string) {
@@ -9,7 +10,7 @@ async function summariseFindings(text: string) {
   return [code, ...findings.map(({ kind, what, severity }) => `${severity} ${kind} ${what ?? ""}`.trim())];
 }
 
-test.each([
+sampleEach([
   ["hang-up", "Unable to read additional data from client sessionid 0x0, likely client has closed socket"],
   ["hang-up", "Exception causing close of session 0x0: Connection reset by peer"],
   [

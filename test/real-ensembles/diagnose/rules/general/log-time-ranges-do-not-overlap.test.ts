@@ -1,6 +1,7 @@
 /** Logs of several servers that were not written at the same time. */
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 
 const hour = 3600;
@@ -40,7 +41,7 @@ test("logs with no time in common are not compared", async () => {
   });
 });
 
-test("the same votes hours or years apart show that the clocks differ", async () => {
+slowTest("the same votes hours or years apart show that the clocks differ", async () => {
   const one = logOf(1, ...election(1, 0));
   const zone = await diagnoseTwoLogs(one, logOf(2, ...election(2, 8 * hour)));
   expect(zone).toMatchObject({ code: 0, kinds: [] });

@@ -1,5 +1,6 @@
 /** Errors after which a server keeps running. Each is reported with its fix, unless another finding says more. */
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { findingsOf, type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -8,7 +9,7 @@ const summariseFindings = async (...logEntries: readonly LogEntry[]) =>
     one.kind === "mishap" ? `${one.severity} ${one.what} ${one.about}`.trim() : one.kind,
   );
 
-test.each([
+sampleEach([
   [[0, "Error writing next dynamic config file to disk: "], "members-unwritten"],
   [[0, "Error writing next dynamic config file to disk", "java.io.IOException: Read-only"], "members-unwritten"],
   [[0, "setLastSeenQuorumVerifier called with stale config 4. Current version: 7"], "members-stale"],

@@ -1,6 +1,7 @@
 /** Tests that an error which no rule recognises is reported if nothing else is, so that the user is not misled. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 
 const line = (at: number, level: string, text: string) =>
   `2026-11-22 10:00:0${at},000 [myid:1] - ${level.padEnd(5)} [QuorumPeer[myid=1]:Some@1] - ${text}`;
@@ -86,7 +87,7 @@ describe("in an ensemble that serves", () => {
     expect(await kindsWith(broken(0), start)).not.toContain("unknown-error");
   });
 
-  test("an unknown error is reported with its innermost cause", async () => {
+  slowTest("an unknown error is reported with its innermost cause", async () => {
     const deep = [
       "java.lang.RuntimeException: outer",
       "Caused by: java.io.IOException: keystore password was incorrect",

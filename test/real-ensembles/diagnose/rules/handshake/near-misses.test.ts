@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { looking, serverLog, startEntry, stillLooking } from "../../support/case-inputs.ts";
 import { cfg, type LogEntry } from "../../support/log-builder.ts";
 import { finding, listed, testWording } from "../../support/near-misses.ts";
@@ -108,7 +109,7 @@ test.each([
   expect(await listed("tls-differs", files)).toHaveLength(count);
 });
 
-test.each([
+sampleEach([
   [[1], 1],
   [[1, 3], null],
 ])("the server that SASL rejects is named if no other is LOOKING: %j", async (sids, peer) => {

@@ -1,6 +1,7 @@
 /** Tests rejected peer certificates. One finding names the certificate's owner and all affected servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -199,13 +200,18 @@ async function printReport(files: Record<string, string>, language = "en"): Prom
 }
 
 // As on real 3.9.6 servers whose certificates lack the IP addresses: 20 of 21 calls ended with a broken pipe.
-test.each([1, 20])("broken pipes and one alert, at second %i, are one finding about all certificates", async (when) => {
-  const files = failingCalls((from, to, at) => (from === 1 && to === 3 && at === when ? alert : brokenPipe));
-  const { findings } = await diagnoseTexts(files);
-  expect(findings).toMatchObject([{ kind: "tls", problem: "refused", certificate: { of: [1, 2, 3], by: [1, 2, 3] } }]);
-  expect(findings[0]?.evidence[0]?.text).toContain("certificate_unknown");
-  expect(await printReport(files)).toMatch(/IP address.*restart S1, S2 and S3/s);
-});
+sampleEach([1, 20])(
+  "broken pipes and one alert, at second %i, are one finding about all certificates",
+  async (when) => {
+    const files = failingCalls((from, to, at) => (from === 1 && to === 3 && at === when ? alert : brokenPipe));
+    const { findings } = await diagnoseTexts(files);
+    expect(findings).toMatchObject([
+      { kind: "tls", problem: "refused", certificate: { of: [1, 2, 3], by: [1, 2, 3] } },
+    ]);
+    expect(findings[0]?.evidence[0]?.text).toContain("certificate_unknown");
+    expect(await printReport(files)).toMatch(/IP address.*restart S1, S2 and S3/s);
+  },
+);
 
 test("an alert is quoted only once, even if later calls to that peer end with a broken pipe", async () => {
   const log = logOf(1, [0, "LOOKING"], connectFailureLine(1, 3, [alert]), connectFailureLine(20, 3, [brokenPipe]));

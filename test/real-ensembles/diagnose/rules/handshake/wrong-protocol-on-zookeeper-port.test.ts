@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { detectProtocol } from "../../../../../src/real-ensembles/diagnose/parse/foreign-traffic.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -85,7 +86,7 @@ test("the fix for a long transaction allows for a damaged length", async () => {
   expect(advice).toContain("If not, or if the error stays, a data file may be damaged. Save and check the data.");
 });
 
-test.each([
+sampleEach([
   ["javax.net.ssl.SSLException: Unsupported or unrecognized SSL message", "plain"],
   ["javax.net.ssl.SSLHandshakeException: Received fatal alert: certificate_unknown", "refused"],
   [

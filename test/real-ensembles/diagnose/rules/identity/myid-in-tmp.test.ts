@@ -1,11 +1,12 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { describeFinding } from "../../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { threeServers } from "../../support/case-inputs.ts";
 import { logOf } from "../../support/log-builder.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
-test.each<[Record<string, string>, string, boolean]>([
+sampleEach<[Record<string, string>, string, boolean]>([
   [{ "zoo.cfg": "/tmp/zookeeper" }, "myid", true],
   [{ "zoo.cfg": "/var/tmp" }, "myid", true],
   [{ "zk1/zoo.cfg": "/tmp/zk", "zk2/zoo.cfg": "/srv/zk" }, "myid", true],

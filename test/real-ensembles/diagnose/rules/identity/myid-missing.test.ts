@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { bitnamiServices, composeFile, officialServices } from "../../support/compose-builder.ts";
 import { logOf } from "../../support/log-builder.ts";
 
@@ -10,7 +11,7 @@ const log = logOf(1, [
   "Caused by: java.lang.IllegalArgumentException: /opt/zookeeper/data/myid file is missing",
 ]);
 
-test.each([
+sampleEach([
   ["Bitnami's", bitnamiServices(), "only if that folder is empty"],
   ["the official", officialServices(), "/data in the official image"],
 ])("the fix for a missing myid in %s image does not assume a mounted zoo.cfg", async (_, services, detail) => {

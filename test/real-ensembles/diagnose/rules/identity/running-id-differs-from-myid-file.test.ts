@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf } from "../../support/log-builder.ts";
 
 async function findRootCauses(files: Record<string, string>) {
@@ -26,7 +27,7 @@ const zoo = cfg([1, 2, 3]);
 const shell = (written: string) =>
   `ops@zk3:~$ cat /data/myid\n3\nops@zk3:~$ ls -l /data/myid\n-rw-r--r-- 1 zk zk 2 ${written} /data/myid\n`;
 
-test.each([
+sampleEach([
   ["changed", "2026-11-23 14:29:47.118402917 +0000"],
   ["changed", "Nov 23 14:29"],
   ["elsewhere", "2026-11-20 14:29:47.118402917 +0000"],

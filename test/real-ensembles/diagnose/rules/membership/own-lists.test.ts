@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -13,7 +14,7 @@ async function answersOf(kind: string, files: Record<string, string>) {
   return [...new Set(found.map((one) => ("twoLeaders" in one ? one.twoLeaders : undefined)))];
 }
 
-test.each([
+sampleEach([
   ["one server is added", three, four, false],
   ["two servers are added", three, five, true],
   ["one server is replaced", three, cfg([1, 2, 4]), true],

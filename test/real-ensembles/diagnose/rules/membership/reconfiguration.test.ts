@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -181,7 +182,7 @@ describe("a member that was removed and added again", () => {
     expect(await reportOf(logs)).toEqual([]);
   });
 
-  test("is down if its leader lost it for good, with or without its own log", async () => {
+  slowTest("is down if its leader lost it for good, with or without its own log", async () => {
     const down = [{ kind: "server-down", sids: [3], severity: "warning" }];
     const logs = { "zk1.log": leader(closes(60, 3), loses(80, 3)), "zk2.log": follower };
     expect(await reportOf(logs)).toMatchObject(down);

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { describeFinding } from "../../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { compareLanguages } from "../../support/compare-languages.ts";
 import { cfg, type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseFiles, type Files } from "../../support/test-rule.ts";
@@ -18,7 +19,7 @@ const restartsInTurn = /lines identical.*one at a time, and the leader last/s;
 
 const upTo = (count: number) => Array.from({ length: count }, (_, at) => at + 1);
 
-test.each([
+sampleEach([
   [upTo(3), upTo(4), restartsInTurn],
   [upTo(4), upTo(5), restartsInTurn],
   // Two servers differ, but three of four and four of six must share one.

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import {
   followerEntries,
   leaderEntries,
@@ -125,7 +126,7 @@ testRule("one-way", {
   ],
 });
 
-test.each([
+sampleEach([
   ["a former leader hears nobody", { "zoo.cfg": threeServers, "zk3.log": hearsOnly(3, [3]) }],
   ["votes arrive in one direction", { "zk2.log": hearsOnly(2, [2]), "zk3.log": hearsOnly(3, [2, 3]) }],
   ["two servers do not hear each other", { ...splitInto([1, 2, 3], [4]), "zk1.log": hearsOnly(1, [1]) }],

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { describeFinding } from "../../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { follows, leads, looks, starts } from "../../support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { readSpecialLogs } from "../../support/special-logs.ts";
@@ -102,7 +103,7 @@ test("a wait for its peers says nothing about the address of a server that has s
 describe("a server that serves although it listens on a loopback address", () => {
   const withS3 = (host: string) => ensemble(0, (sid) => (sid === 3 ? host : realHost(sid)));
 
-  test("gets a warning after real restarts, which does not say that votes fail", async () => {
+  slowTest("gets a warning after real restarts, which does not say that votes fail", async () => {
     const files = readSpecialLogs("loopback-restarted");
     const finding = { severity: "warning", sids: [3], addresses: ["zk3/127.0.1.1:3888"] } as const;
     await checkInvalid("loopback", { name: "recording", files, finding });

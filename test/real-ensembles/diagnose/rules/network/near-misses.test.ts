@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import {
   looking,
   lostLeaderEntry,
@@ -126,7 +127,7 @@ const halvesTwice = Object.fromEntries(
     text + logOf(index + 1, [21, "FOLLOWING"]) + text.replaceAll(" 10:", " 11:"),
   ]),
 );
-test.each([
+sampleEach([
   [
     "votes and a leader",
     { ...halves, ...hears(2, [1, 2], readTimeout(0)), ...hears(3, [3, 4], keepsOnly(0, "3, 4")) },

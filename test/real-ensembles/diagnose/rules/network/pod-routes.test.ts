@@ -1,5 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { finding, testWording } from "../../support/near-misses.ts";
 
 const failure = (host: string, peer: number, second: number) =>
@@ -14,7 +15,7 @@ const logOf = (hostOf: HostOf, peers: readonly number[]) =>
 
 const looking = "2026-03-02 10:00:01,000 [myid:3] - INFO  [QuorumPeer[myid=3]:QuorumPeer@1455] - LOOKING\n";
 
-test.each<[string, (hostOf: HostOf) => string]>([
+sampleEach<[string, (hostOf: HostOf) => string]>([
   ["one peer", (hostOf) => logOf(hostOf, [1])],
   ["a quorum", (hostOf) => looking + logOf(hostOf, [1, 2])],
 ])("without a route to %s, only a machine gets firewall-cmd", async (_, write) => {

@@ -1,6 +1,7 @@
 /** The output of netstat from a host that the server list does not name. */
 
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { srvr } from "../../support/case-inputs.ts";
 import { composeFile, officialServices } from "../../support/compose-builder.ts";
 import { cfg } from "../../support/log-builder.ts";
@@ -21,7 +22,7 @@ async function findKinds(files: Files): Promise<string[]> {
   return findings.map(({ kind }) => kind);
 }
 
-test.each([
+sampleEach([
   ["no host is named", "$", names],
   ["the list has addresses", "[root@alpha ~]#", addresses],
   ["the list has full names", "[root@alpha ~]#", names.map((name) => `${name}.example.com`)],
@@ -41,7 +42,7 @@ test("a host that listens on an election port is a server, whatever the list cal
   expect(await findKinds(otherPort)).toEqual(["loopback"]);
 });
 
-test.each<[string, Files]>([
+sampleEach<[string, Files]>([
   ["a host that the list does not name", { ...netstat("[root@app ~]#", ":::22"), ...listOf(names) }],
   ["a proxy for the client port", { ...netstat("$", ":::2181"), ...listOf(names) }],
   ["the host of containers", { ...netstat("$", ":::22"), ...composeFile(officialServices()) }],

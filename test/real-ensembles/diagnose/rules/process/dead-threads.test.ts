@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { follows, looks, losesLeader, rejoins } from "../../support/ensemble-logs.ts";
 import type { LogEntry } from "../../support/log-builder.ts";
 import { logsOf } from "../../support/small-ensembles.ts";
@@ -31,7 +32,7 @@ describe("a request thread that died four times", () => {
 
   const firstThree = thenRejoins(diesOnLoss, 60, 120, 180);
 
-  test.each<[string, LogEntry[]]>([
+  sampleEach<[string, LogEntry[]]>([
     ["the server has not served since", [...firstThree, ...diesOnLoss(240), ...looks(241, 1)]],
     ["its death ended the role each time", thenRejoins(diesByItself, 60, 120, 180, 240)],
     ["its death ended the role once", [...thenRejoins(diesByItself, 30), ...firstThree]],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { myidFiles, serverLog, srvr, terminal } from "../../support/case-inputs.ts";
 import { summarize } from "../../support/case-laws.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
@@ -20,7 +21,7 @@ const crashing = (...sids: number[]) => [
 const failedProbe = "2m  Warning  Unhealthy  pod/zk-0  Liveness probe failed:";
 
 describe("the missing myid file of S3", () => {
-  test.each([
+  sampleEach([
     ["explains that S3 has no process", noProcess("zk3"), []],
     ["does not hide that S2 has no process", noProcess("zk2"), ["error not-running [2]"]],
     ["does not hide that S2 has no process either", noProcess("zk2", "zk3"), ["error not-running [2,3]"]],
@@ -49,7 +50,7 @@ describe("a wrong id on the host of S3", () => {
   const bindFailure = (why: string) =>
     serverLog(2, [0, "Exception while listening", `java.net.BindException: ${why} (Bind failed)`]);
 
-  test.each([
+  sampleEach([
     ["not-in-list", myidFiles(1, 2, 4)],
     ["duplicate-sid", myidFiles(1, 2, 2)],
     ["cannot-bind", bindFailure("Cannot assign requested address")],

@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { describeFinding } from "../../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../../src/real-ensembles/diagnose/report/translations.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
@@ -15,12 +16,12 @@ async function diagnoseRestarts(linesOfStart = start) {
   return findings.filter(({ kind }) => kind === "stopped-outside");
 }
 
-test("the restarts of a standalone server are shown by the line that names its mode", async () => {
+slowTest("the restarts of a standalone server are shown by the line that names its mode", async () => {
   const evidence = [1, 3, 5, 7].map((line) => ({ line, text: standalone }));
   expect(await diagnoseRestarts()).toMatchObject([{ severity: "error", starts: 4, withinMs: 900_000, evidence }]);
 });
 
-test("without that line, they are shown by the line that opens the client port", async () => {
+slowTest("without that line, they are shown by the line that opens the client port", async () => {
   const binding = "binding to port 0.0.0.0/0.0.0.0:2181";
   const startDirectly = (at: number): LogEntry[] => [...start(at).slice(1), [at + 0.6, binding]];
   const evidence = [2, 4, 6, 8].map((line) => ({ line, text: binding }));

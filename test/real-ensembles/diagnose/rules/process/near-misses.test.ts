@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { serverLog, terminal } from "../../support/case-inputs.ts";
 import { badChecksum, badDigest, logs } from "../../support/data-inputs.ts";
 import { broken, follows, leads } from "../../support/ensemble-logs.ts";
@@ -68,7 +69,7 @@ const closedSocket: LogEntry = [
   "Severe unrecoverable error, from thread : FollowerRequestProcessor:1",
   "java.net.SocketException: Socket closed",
 ];
-test.each([
+sampleEach([
   ["slow-disk", "supervised", { ...down, ...logs([slowWrite(1)]) }],
   ["slow-disk", "ended", logs([slowWrite(1), dies()])],
   ["ended", "killed", { ...crash, ...logs([closedSocket]) }],

@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { broken, follows, leads, rejoins, starts } from "../../support/ensemble-logs.ts";
 import { type LogEntry, notificationEntry } from "../../support/log-builder.ts";
 import { works } from "../../support/long-logs.ts";
@@ -56,7 +57,7 @@ describe("three quick restarts of one server", () => {
     expect(await seriesIn(logs)).toEqual(["error S1: 3 starts"]);
   });
 
-  test.each<[string, Record<number, LogEntry[]>]>([
+  sampleEach<[string, Record<number, LogEntry[]>]>([
     ["there is no other log", {}],
     ["the other log ends before the last restart", { 3: leaderUntil(25) }],
     ["the other log begins after the first restart", { 2: [...rejoins(15, 2, 3), works(35)] }],
@@ -71,12 +72,12 @@ describe("three quick restarts of one server", () => {
   });
 });
 
-test("two restarts are no series", async () => {
+slowTest("two restarts are no series", async () => {
   expect(await seriesIn({ 1: follower(1, 10, 20), 3: leaderUntil(25) })).toEqual([]);
   expect(await seriesIn({ 1: follower(1, day, day + 10), 3: leaderUntil(day + 15) })).toEqual([]);
 });
 
-test.each([3, 4, 8])("%i quick rolling restarts share one note", async (count) => {
+sampleEach([3, 4, 8])("%i quick rolling restarts share one note", async (count) => {
   const rounds = Array.from({ length: count }, (_, round) => 5 + 12 * round);
   const logOf = (sid: number) => [...follower(sid, ...rounds.map((at) => at + 4 * sid)), works(12 * count + 20)];
   expect(await seriesIn({ 1: logOf(1), 2: logOf(2) })).toEqual([`note S1,2: ${2 * (count + 1)} starts`]);

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run, runIn } from "../../../../cli/fake-io.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { readLogs, serverOf } from "../../../logs/support/all-recordings.ts";
 import {
   broken,
@@ -25,7 +26,7 @@ function ensembleOf(size: number, ...logs: (readonly LogEntry[])[]): Record<stri
   return { "zoo.cfg": cfg([1, 2, 3, 4, 5].slice(0, size)), ...Object.fromEntries(files) };
 }
 
-test("a dead voter is reported from logs at DEBUG level, in which the leader lists the members", async () => {
+slowTest("a dead voter is reported from logs at DEBUG level, in which the leader lists the members", async () => {
   const { code, text } = await diagnose(readLogs("fixtures/logs/3.9.5-no-logback-conf"));
   expect(text).toContain("S3 has probably been down since 06:08:22. 2 of 3 voting servers are up");
   expect(code).toBe(1);
@@ -34,20 +35,19 @@ test("a dead voter is reported from logs at DEBUG level, in which the leader lis
 describe("if the logs end with the loss of a follower", () => {
   const recorded = readSpecialLogs("follower-dead");
 
-  test.each([
-    [["zk1.log", "zk2.log", "zk3.log"]],
-    [["zk1.log", "zk2.log"]],
-    [["zk2.log"]],
-  ])("%j give a warning", async (names) => {
-    const { code, text } = await diagnose(Object.fromEntries(names.map((name) => [name, recorded[name] ?? ""])));
-    expect(text).toMatch(/S3 has probably been down since 16:30:42.*Warning.*Fix: Start S3/);
-    expect(code).toBe(1);
-  });
+  sampleEach([[["zk1.log", "zk2.log", "zk3.log"]], [["zk1.log", "zk2.log"]], [["zk2.log"]]])(
+    "%j give a warning",
+    async (names) => {
+      const { code, text } = await diagnose(Object.fromEntries(names.map((name) => [name, recorded[name] ?? ""])));
+      expect(text).toMatch(/S3 has probably been down since 16:30:42.*Warning.*Fix: Start S3/);
+      expect(code).toBe(1);
+    },
+  );
 
   const status = (mode: string) => `Zookeeper version: 3.8.0\nMode: ${mode}\n`;
   const ofSurvivors = { "zk1/srvr.txt": status("follower"), "zk2/srvr.txt": status("leader") };
 
-  test.each([
+  sampleEach([
     ["its own status", 0, { "zk2/srvr.txt": status("leader"), "zk3/srvr.txt": status("follower") }],
     ["three nameless statuses", 0, { "srvr.txt": ["follower", "leader", "follower"].map(status).join("\n") }],
     ["the survivors' statuses", 1, ofSurvivors],
@@ -74,7 +74,7 @@ describe("if the logs end with the loss of a follower", () => {
     expect(code).toBe(0);
   });
 
-  test.each([
+  sampleEach([
     [
       "its own log was copied later, and shows its return",
       first,
@@ -89,7 +89,7 @@ describe("if the logs end with the loss of a follower", () => {
     expect(code).not.toBe(1);
   });
 
-  test("a follower that only hangs is not started", async () => {
+  slowTest("a follower that only hangs is not started", async () => {
     const { code, out } = await runIn("fixtures/incidents", ["diagnose", "09-pause-follower"]);
     expect(out).not.toContain("Start S1");
     expect(out).toContain("Check S1 for long pauses");
@@ -101,7 +101,7 @@ describe("if one of five voters is dead, and its log is not given", () => {
   const select = (folder: string, sids: readonly number[]) =>
     Object.fromEntries(Object.entries(readLogs(folder)).filter(([file]) => sids.includes(serverOf(file))));
 
-  test.each([
+  sampleEach([
     ["the survivors", [1, 3, 4, 5], false],
     ["the leader", [5], false],
     ["the followers", [1, 3, 4], true],
@@ -126,7 +126,7 @@ describe("if one of five voters is dead, and its log is not given", () => {
     expect(code).toBe(0);
   });
 
-  test.each([
+  sampleEach([
     ["one follower's log is all there is", [[broken(100, 3, 1)]]],
     ["only one follower loses its connection", [[broken(100, 3, 1)], []]],
     ["they lose it at different times", [[broken(100, 3, 1)], [broken(150, 3, 2)]]],

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import type { Finding } from "../../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, logOf, refusedEntry } from "../../support/log-builder.ts";
 
 async function summariseFindings(text: string): Promise<string[]> {
@@ -17,7 +18,7 @@ async function summariseFindings(text: string): Promise<string[]> {
 const describePodOutput = (reason: string, event: string) =>
   `Name:         zk-1\nContainers:\n    Last State:     Terminated\n      Reason:       ${reason}\n      Exit Code:    137\n    Restart Count:  12\nEvents:\n  Warning  Unhealthy  2m (x90 over 3h)  kubelet  ${event}\n`;
 
-test.each([
+sampleEach([
   ["kubectl describe", describePodOutput("OOMKilled", "Liveness probe failed: "), "memory [2] 12 :4"],
   [
     "a failed liveness probe",
@@ -64,7 +65,7 @@ test.each([
   expect(await summariseFindings(text)).toEqual([expected]);
 });
 
-test.each([
+sampleEach([
   ["zoo1 exited with code 139", "crashed [1] null :1"],
   ["zk-0   0/1   CrashLoopBackOff   4   9m\nName: zk-0\n      Exit Code:    134", "crashed [1] 4 :3"],
   ["zookeeper.service: Main process exited, code=dumped, status=11/SEGV", "crashed [] null :1"],
@@ -163,7 +164,7 @@ test.each([
 
 const stopped = "Jan 10 10:12:40 zk2 systemd[1]: Stopped Apache ZooKeeper.\n";
 
-test.each([
+sampleEach([
   ["systemctl stop", stopped, ["stopped [2] null :1"]],
   ["systemctl restart", `${stopped}Jan 10 10:12:41 zk2 systemd[1]: Started Apache ZooKeeper.\n`, []],
   ["systemctl status", "● zookeeper.service - ZooKeeper\n   Active: inactive (dead)\n", ["stopped [2] null :2"]],
@@ -183,7 +184,7 @@ const addLineNumbers = (text: string) =>
     .map((line, at) => `${String(at + 1).padStart(6)}\t${line}`)
     .join("\n");
 
-test.each<[string, (text: string) => string | Uint8Array]>([
+sampleEach<[string, (text: string) => string | Uint8Array]>([
   ["quoted", (text) => text.replace(/^/gm, "> ")],
   ["indented", (text) => text.replace(/^(?=.)/gm, "    ")],
   ["with line numbers", addLineNumbers],
@@ -196,7 +197,7 @@ test.each<[string, (text: string) => string | Uint8Array]>([
 
 const state = (end: string) => `"State": {\n  "Status": "exited",\n  ${end}\n},\n`;
 
-test.each([
+sampleEach([
   ["docker inspect", `[{\n${state('"OOMKilled": true,')}"Name": "/zoo2",\n}]`, "memory [2] null :4"],
   [
     "docker inspect of two containers",

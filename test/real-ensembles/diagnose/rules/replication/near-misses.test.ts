@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import {
   looking,
   lostLeaderEntry,
@@ -251,7 +252,7 @@ test.each([
   expect(await listed("cannot-follow", failsToFollow(exception, times))).toMatchObject(expected);
 });
 
-test.each<[string, LogEntry[]]>([
+sampleEach<[string, LogEntry[]]>([
   ["leading", [...leads(0, 3), notificationEntry(30, 1)]],
   ["not-leading", [...looks(0, 3), [30, "Notification time out: 25600 ms"]]],
   ["unknown", looks(0, 3)],
@@ -272,21 +273,24 @@ test("a follower that fails for another reason is not among those that reach no 
   expect(found.filter(({ cause }) => cause === "unreachable")).toMatchObject([{ sids: [1, 3], elected: [1, 3] }]);
 });
 
-test.each([
+sampleEach([
   ["a whole log", 3, 1],
   ["a whole log", 1, 0],
   ["an excerpt", 1, 1],
-])("a follower that is still connecting gives the leader time to open its port: %s, %i s", async (input, seconds, count) => {
-  const attempts = [1, 1 + seconds].map(
-    (time, tries): LogEntry => [
-      time,
-      `Unexpected exception, tries=${tries}, remaining init limit=19000, connecting to zk3/10.0.0.3:2888`,
-      refusal,
-    ],
-  );
-  const before = input === "an excerpt" ? [] : [startEntry(0, 1), ...joins(0)];
-  expect(await listed("cannot-follow", serverLog(1, ...before, ...attempts))).toHaveLength(count);
-});
+])(
+  "a follower that is still connecting gives the leader time to open its port: %s, %i s",
+  async (input, seconds, count) => {
+    const attempts = [1, 1 + seconds].map(
+      (time, tries): LogEntry => [
+        time,
+        `Unexpected exception, tries=${tries}, remaining init limit=19000, connecting to zk3/10.0.0.3:2888`,
+        refusal,
+      ],
+    );
+    const before = input === "an excerpt" ? [] : [startEntry(0, 1), ...joins(0)];
+    expect(await listed("cannot-follow", serverLog(1, ...before, ...attempts))).toHaveLength(count);
+  },
+);
 
 test("if a follower does not name its leader, that is the only server that leads", async () => {
   const files = {

@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { looksLikeConfig } from "../../../../../src/real-ensembles/diagnose/evidence/zoo-cfg.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, findingsOf, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -26,7 +27,7 @@ test.each([
 });
 
 describe("mistakes in one configuration", () => {
-  test.each([
+  sampleEach([
     ["two servers", cfg([1, 2]), "warning tiny-ensemble [] zoo.cfg:6 zoo.cfg:7"],
     ["four servers", cfg([1, 2, 3, 4]), "warning even-ensemble [] zoo.cfg:6 zoo.cfg:7 zoo.cfg:8 zoo.cfg:9"],
     [

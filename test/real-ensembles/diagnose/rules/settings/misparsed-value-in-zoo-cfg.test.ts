@@ -2,6 +2,7 @@ import { describe, expect, test } from "vitest";
 import { readCompose } from "../../../../../src/core/formats/containers/compose-servers.ts";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -165,7 +166,7 @@ describe("logs of two ensembles", () => {
     expect(await found({ ...named("prod", 0, [1, 2, 3]), ...named("test", 1, [1, 2, 3]) })).toEqual([3, 3]);
   });
 
-  test("are separated if they share addresses, but differ in members and time", async () => {
+  slowTest("are separated if they share addresses, but differ in members and time", async () => {
     expect(await found({ ...named("a/zk", 0, [1, 2, 3]), ...named("b/zk", 7200, [1, 2, 3, 4, 5]) })).toEqual([3, 5]);
     expect(await found({ ...named("a/zk", 0, [1, 2, 3]), ...named("b/zk", 7200, [1, 2, 3]) })).toBeUndefined();
   });

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { logsOf } from "../../../replay/support/recordings.ts";
 import { composeFile, officialServices, serverLines } from "../../support/compose-builder.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
@@ -38,7 +39,7 @@ describe.each([
     "a path": (release) => ({ [`apache-zookeeper-${release}-bin/conf/zoo.cfg`]: config }),
   };
 
-  test.each(Object.entries(sources))("depends on the release that %s shows", async (_, filesOf) => {
+  sampleEach(Object.entries(sources))("depends on the release that %s shows", async (_, filesOf) => {
     const counts = [];
     for (const release of ["3.8.0", "3.9.12", "3.10.0", "3.11.2"])
       counts.push((await listed(kind, filesOf(release))).length);
@@ -129,7 +130,7 @@ testInputs("misread-value", [
 ]);
 
 describe("a purge interval with a unit", () => {
-  test.each([
+  sampleEach([
     ["30m", 1],
     ["90M", 2],
     ["7200s", 2],
@@ -143,7 +144,7 @@ describe("a purge interval with a unit", () => {
     expect((await reportOf({ "zoo.cfg": withPurge(String(hours)) })).code).toBe(0);
   });
 
-  test.each(["30min", "30 m", "1.5h", "30Ms", "2147483648s"])("%s is wrong in 3.10 too", async (value) => {
+  sampleEach(["30min", "30 m", "1.5h", "30Ms", "2147483648s"])("%s is wrong in 3.10 too", async (value) => {
     const { text } = await reportOf({ "zoo.cfg": withPurge(value), "zk2.log": logOfRelease(2, "3.10.0") });
     expect(text).toContain("Give autopurge.purgeInterval in whole hours.");
   });
@@ -172,7 +173,7 @@ testVariants(finding("bad-server-line"), { needsRelease: "3.10" });
 testVariants(finding("misread-value", { want: "number", comment: false, read: "30m" }), { needsRelease: "3.10" });
 
 describe("with the logs of real servers", () => {
-  test.each([
+  sampleEach([
     ["zookeeper-3.10-leader-killed", []],
     ["3.8.0-leader-disk-full", ["bad-server-line", "misread-value"]],
   ])("%s, the settings of 3.10 give %j", async (recording, kinds) => {

@@ -1,6 +1,7 @@
 /** Containers whose own server line has the address of their host. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 
 /** Returns a Compose service with the id `own`. `places` holds the address of each server. */
 const service = (own: number, places: readonly string[], ports: readonly string[], name = `zk${own}`, more = "") =>
@@ -57,7 +58,7 @@ describe("one compose file on each host", () => {
     expect(out).not.toContain("zookeeper:2888");
   });
 
-  test("containers that listen on all addresses are not reported", async () => {
+  slowTest("containers that listen on all addresses are not reported", async () => {
     const own = (id: number) => places.map((place, at) => (at + 1 === id ? "0.0.0.0:2888:3888" : place));
     expect((await diagnoseCompose(files(own))).kinds.filter((one) => !one.startsWith("wildcard"))).toEqual([]);
     const all = files(() => places, "");

@@ -2,6 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -15,7 +16,7 @@ async function summariseFindings(text: string, file = "pod.log"): Promise<string
 }
 
 describe("a JVM that does not start", () => {
-  test.each([
+  sampleEach([
     [
       'java.lang.NullPointerException: Cannot invoke "jdk.internal.platform.CgroupInfo.getMountPoint()" because "anyController" is null\n\tat a.B.c(B.java:1)',
       "aborted cgroups :2",
@@ -44,7 +45,7 @@ describe("a JVM that does not start", () => {
   });
 });
 
-test.each([
+sampleEach([
   ['nohup: 无法运行命令"java": 没有那个文件或目录', "aborted no-java :2"],
   [
     "/opt/zk/bin/zkServer.sh: 第 103 行: java: 未找到命令\nStarting zookeeper ... FAILED TO START",
@@ -94,7 +95,7 @@ test.each([
   ).toEqual([`aborted ${problem} :1`]);
 });
 
-test.each([
+sampleEach([
   ["zoo1    | exec /docker-entrypoint.sh: exec format error", "aborted cpu :1"],
   ["standard_init_linux.go:228: exec user process caused: no such file or directory", "aborted script :1"],
   ["Fialed to parse name and ordinal of Pod", "aborted ordinal :1"],
@@ -134,7 +135,7 @@ test.each([
   expect(await summariseFindings(`${searched}\nInvalid config, exiting abnormally\n`)).toEqual([expected]);
 });
 
-test.each([
+sampleEach([
   ["/usr/bin/run-zk.sh: line 7: /opt/zk-3.4/bin/zkServer.sh: No such file or directory", "aborted program :1"],
   ["/bin/sh: 1: /opt/zk/bin/zkServer.sh: not found", "aborted program :1"],
   ["/usr/bin/run-zk.sh: line 7: /var/zk/data/started.txt: No such file or directory", "aborted missing :1"],

@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
@@ -57,7 +58,7 @@ test("numbered containers without a server list are reported", async () => {
   expect(await diagnoseWithStandaloneLog({ "run.sh": mounted })).toMatchObject({ code: 0 });
 });
 
-test.each([
+sampleEach([
   ["elsewhere", { "notes.txt": `$ cat /etc/zookeeper/zoo.cfg\n${cfg([1, 2, 3])}` }, undefined],
   ["later", { "zoo.cfg": cfg([1, 2, 3]) }, undefined],
   ["later", { "notes.txt": `$ cat /conf/zoo.cfg\n${cfg([1, 2, 3])}` }, "/conf/zoo.cfg"],
@@ -126,7 +127,7 @@ describe("standalone logs without ids in two folders", () => {
     line(minute, `binding to port 0.0.0.0/0.0.0.0:${port}`) +
     line(minute + 5, "Snapshotting: 0x2c to /srv/zk/version-2/snapshot.2c");
 
-  test.each([
+  sampleEach([
     ["one server if it keeps its host and port", runs(0), runs(10), "note"],
     ["one server if it goes back to the first folder", runs(0) + runs(20), runs(10), "note"],
     ["one server if only the domain of its host changes", runs(0, "ash.lan"), runs(10, "ash.local"), "note"],

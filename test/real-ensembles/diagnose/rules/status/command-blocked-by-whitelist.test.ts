@@ -3,6 +3,7 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { follows, starts } from "../../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf } from "../../support/log-builder.ts";
 
@@ -13,7 +14,7 @@ async function diagnoseInput(files: Record<string, string>) {
 
 const solr = " - Could not execute ruok towards ZK host zk2:2181. Set '4lw.commands.whitelist=mntr,conf,ruok'\n";
 
-test.each([
+sampleEach([
   [solr, ["ruok", "mntr", "conf"]],
   [`level=warning msg="'mntr' command isn't allowed at zk2:2181, see '4lw.commands.whitelist'"\n`, ["mntr"]],
   ['unexpected line in response of zk2:2181: "stat is not executed because it is not in the whitelist."\n', ["stat"]],

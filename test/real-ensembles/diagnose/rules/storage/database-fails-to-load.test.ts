@@ -1,5 +1,6 @@
 /** Tests the exceptions that ZooKeeper throws at startup if its data files are damaged. */
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -10,7 +11,7 @@ const abortLine = (seconds: number, ...below: string[]): LogEntry => [
   ...below,
 ];
 
-test.each([
+sampleEach([
   ["java.io.IOException: CRC check failed", "log"],
   ["java.io.IOException: Transaction log: /data/version-2/log.1 has invalid magic number 0 != 1514884167", "log"],
   ["java.io.IOException: CRC corruption in snapshot :  /data/version-2/snapshot.1", "snapshot"],

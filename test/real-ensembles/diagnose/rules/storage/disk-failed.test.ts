@@ -1,5 +1,6 @@
 /** Tests servers that cannot write a new leader's epoch, with the operating system's error in several languages. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -19,7 +20,7 @@ const followerEntries = (reason: string): LogEntry[] => [
   [1.1, "LOOKING"],
 ];
 
-test.each([
+sampleEach([
   ["Permission denied", "denied"],
   ["Permission non accordée", "denied"],
   ["Keine Berechtigung", "denied"],
