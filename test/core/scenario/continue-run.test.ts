@@ -42,7 +42,7 @@ test("a continued run repeats every event of the original run, and then takes th
       "--zxid 8,8,8,7,7",
       "--zxid 8,8,8,7,7 --fail 3,5",
       "--servers 5 --leader 3 --down 5",
-      "--servers 5 --fail 2 --start 1,2,3",
+      "--servers 5 --start 1,2,3 --fail 2",
       "--start 1,2,3,4,5 --stop leader",
       "--servers 5 --partition 1,2/3,4,5",
     ),
