@@ -79,7 +79,7 @@ test("two runs can have the same votes but different decisions", async () => {
 
 test("two runs can differ only in their final leader", () => {
   const { explanation } = run(scenario("five-server-restart"));
-  const other = { ...explanation, answer: { kind: "in-office" as const, leader: 1, events: [] } };
+  const other = { ...explanation, leader: 1, answer: { kind: "in-office" as const, leader: 1, events: [] } };
   expect(formatDivergence(findFirstDivergence(explanation, other, [0]))).toBe("leader 2 / 1");
 });
 

@@ -50,7 +50,7 @@ sampleEach([
 
 sampleEach([
   [table("leader follower follower"), "--start 2", "S2 runs, but --start turns it off at first. "],
-  [table("leader follower down"), "--start 3,2", "S2 runs, but"],
+  [table("leader follower follower follower down"), "--start 5,2", "S2 runs, but"],
   [table("leader follower down"), "--start 1,2", "S1 and S2 run, but --start turns them off at first, and S1 does not"],
   [table("leader follower follower"), "--start all", "S1, S2 and S3 run, but"],
   [table("up up up"), "--start 1+2", "S1, S2 and S3 run, but"],

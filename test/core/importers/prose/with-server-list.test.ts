@@ -37,7 +37,7 @@ sampleEach([
   ["S1 zxid=8\nS2 zxid=9\nS3 zxid=9 leader\nS4 zxid=9\nS5 down\nS3 crashes", undefined],
 ])("a server list with sentences is read: %j", async (text, meant) => {
   const whole =
-    "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }, { sid: 4, zxid: 9 }, { sid: 5, zxid: 9 }]\nleader: 3\nsteps: [{ fail: [5] }, { fail: [3] }]";
+    "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }, { sid: 4, zxid: 9 }, { sid: 5, zxid: 9, assumed: [zxid] }]\nleader: 3\nsteps: [{ fail: [5] }, { fail: [3] }]";
   expect(await read(text, "-")).toEqual(await read(meant ?? whole));
 });
 
