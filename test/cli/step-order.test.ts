@@ -184,7 +184,7 @@ sampleEach(["simulate", "explain", "compare --runs 1", "quiz --format markdown",
   },
 );
 
-test("data directories take --start after --fail as they take --restart", async () => {
+slowTest("data directories take --start after --fail as they take --restart", async () => {
   const answer = (word: string) =>
     runIn("fixtures/disks/one-wiped", ["simulate", ".", "--fail", "1", `--${word}`, "1"]);
   const { out } = await answer("start");

@@ -107,7 +107,7 @@ describe("options from untyped callers", () => {
     expect((error as InputError).message).toContain(message.replace("  ", " "));
   });
 
-  test("the language can be a locale name, and SVG is returned as a string", async () => {
+  slowTest("the language can be a locale name, and SVG is returned as a string", async () => {
     expect(await zk.table(raft, { language: "zh" as "zh-CN" })).toBe(await zk.table(raft, { language: "zh-CN" }));
     expect(await zk.table(raft, { format: "svg" })).toMatch(/^<svg/);
   });

@@ -8,7 +8,7 @@ import { run } from "../cli/fake-io.ts";
 import { type Condition, possibleSteps } from "../core/scenario/arbitrary.ts";
 import { oneListScenarios } from "../core/scenario/zookeeper-scenarios.ts";
 import { property } from "../support/property-runs.ts";
-import { sample, sampleRuns } from "../support/tiers.ts";
+import { sample, sampleRuns, slowTest } from "../support/tiers.ts";
 import { readPageData } from "../teaching/page/page-data.ts";
 
 type RawEvent = Readonly<Record<string, unknown>>;
@@ -93,7 +93,7 @@ const randomScenario = fc
   });
 
 for (const protocol of comparableProtocolNames.filter((name) => name !== "zookeeper")) {
-  test(`the captions of random runs of ${protocol} are sentences about their own row`, property, async () => {
+  slowTest(`the captions of random runs of ${protocol} are sentences about their own row`, property, async () => {
     const holds = fc.asyncProperty(randomScenario, (text) =>
       checkCaptions(["run.json", "--protocol", protocol], { "run.json": text }),
     );

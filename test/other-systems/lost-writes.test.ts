@@ -49,7 +49,7 @@ test("a Kafka record is lost although the new leader has another at its offset",
   expect(inOneLine(err + out)).toMatch(/^2 acknowledged writes are lost.*S1 lacks 2 committed records/);
 });
 
-test("compare names the protocols that refuse a write", async () => {
+slowTest("compare names the protocols that refuse a write", async () => {
   const text = await print("compare --servers 3 --leader 3 --write 1 --fail 1,2,3 --write 2 --restart 1,2 --write 1");
   expect(text).toContain("In zookeeper, raft and kafka-controller, the writes of step 3 are refused.");
   expect(await print("compare --servers 3 --leader 3 --write 1")).not.toContain("refused");

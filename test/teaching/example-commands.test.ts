@@ -1,6 +1,6 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../cli/fake-io.ts";
-import { sampleEach } from "../support/tiers.ts";
+import { sampleEach, slowTest } from "../support/tiers.ts";
 
 async function expectElectionNumbers(json: string): Promise<void> {
   const examples = new Set(json.match(/simulate higher-clock-loses[^"]*/g));
@@ -16,7 +16,7 @@ sampleEach(["clock", "newer-election", "older-election"])(
   },
 );
 
-test("the example for a mistake about election numbers shows one", async () => {
+slowTest("the example for a mistake about election numbers shows one", async () => {
   const { questions } = JSON.parse((await run(["quiz", "higher-clock-loses", "--json"])).out);
   await expectElectionNumbers(JSON.stringify(questions.map(({ choices }: { choices: unknown }) => choices)));
 });

@@ -4,6 +4,7 @@ import { startsLikeTrace } from "../../src/wiring/input/open-trace.ts";
 import { tarOf } from "../real-ensembles/archives/build-archive.ts";
 import { dataDir, inFolder, serverLog, srvr, zooCfg } from "../real-ensembles/inputs.ts";
 import { createIo } from "../support/machine.ts";
+import { sampleEach } from "../support/tiers.ts";
 
 const files = {
   "run.json": '{"type":"trace"}\n',
@@ -20,7 +21,7 @@ const files = {
   ...inFolder("all", { ...dataDir(1), "zk2/myid": "2", "zk.log": "" }),
 };
 
-test.each([
+sampleEach([
   ["late-joiner", ["builtin"]],
   ["zk1:2181,10.0.0.2:2181/kafka", ["address"]],
   ["zk1:2181,notes", []],

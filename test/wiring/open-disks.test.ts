@@ -58,7 +58,7 @@ test.each<[string, number, Files]>([
   expect((await open(name, files)).disks).toMatchObject([{ sid }]);
 });
 
-test.each(["zk2/txn", "zk2/txn/version-2"])("%s counts as a dataLogDir although it is empty", async (name) => {
+sampleEach(["zk2/txn", "zk2/txn/version-2"])("%s counts as a dataLogDir although it is empty", async (name) => {
   const files = { ...splitDisk, ...dataDir(2, firstSnapshot, "zk2/data"), "zk2/txn/version-2/": "", ...dataDir(3) };
   const { disks } = await open(`zk1 zk2/data ${name} zk3`, files);
   expect(disks.map(({ paths }) => paths)).toEqual([
@@ -116,7 +116,7 @@ describe("the members", () => {
   });
 });
 
-test.each<[string, Files, boolean, boolean]>([
+sampleEach<[string, Files, boolean, boolean]>([
   ["data and notes", { ...twoDisks, "notes.md": "" }, true, true],
   ["data and a log", { ...twoDisks, "zk3/myid": "3", "notes.md": "", "zk1.log": "" }, false, true],
   ["data and a log that is named like a snapshot", { ...twoDisks, "logs/snapshot.1.log": "" }, false, true],

@@ -6,8 +6,9 @@ import { collectTrace } from "../../src/wiring/simulate.ts";
 import { run } from "../cli/fake-io.ts";
 import { dataDir, inFolder, serverLog, zooCfg } from "../real-ensembles/inputs.ts";
 import { createContext, refusalOf } from "../support/machine.ts";
+import { sampleEach, slowTest } from "../support/tiers.ts";
 
-test.each(["simulate", "explain"])("%s prefers a file to the built-in scenario of the same name", async (command) => {
+sampleEach(["simulate", "explain"])("%s prefers a file to the built-in scenario of the same name", async (command) => {
   const ownFile = await run([command, "partition"], { files: { partition: "servers: [7, 8, 9]\n" } });
   expect(ownFile.out).toMatch(/\bS9 (becomes the leader|leads)/);
   const builtin = await run([command, "partition"]);
@@ -33,7 +34,7 @@ async function open(args: string, flags: ScenarioFlags = {}, options = {}, stdin
   return "source" in opened ? { ...opened, notes: context.notes } : expect.fail("no election");
 }
 
-test.each([
+sampleEach([
   ["-a.yaml", {}, "cluster", "./-a.yaml"],
   ["run.json", {}, "trace", "run.json"],
   ["zoo.cfg zk1.log", {}, "trace", "zoo.cfg zk1.log"],
@@ -44,7 +45,7 @@ test.each([
   expect(await open(args, {}, options)).toMatchObject({ source: { kind }, arguments: again.split(" ") });
 });
 
-test("a long pipe is read to its end, and no command can open it again", async () => {
+slowTest("a long pipe is read to its end, and no command can open it again", async () => {
   const scenario = await open("-", {}, {}, `${"# comment\n".repeat(700)}servers: [{ sid: 7 }]\n`);
   expect(scenario).toMatchObject({ source: { cluster: { servers: [{ sid: 7 }] } }, arguments: undefined });
   const log = await open("-", {}, {}, serverLog(3).replace("\n", `\n${"some text\n".repeat(700)}`));

@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
-import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 const note = "zk-elect: note: by default, the servers start together. To start them in turn, as many articles do,";
 
-sampleEach([
+test.each([
   ["simulate --servers 5", "S1-S5 start together: S5 becomes the leader."],
   ["simulate --servers 5 --lang zh", "S1-S5 同时启动：S5 当选 Leader。"],
   ["simulate --servers 5 --start 1+2", "S1 and S2 start together: "],
@@ -14,7 +13,7 @@ sampleEach([
   expect((await run(line.split(" "))).out).toContain(text);
 });
 
-sampleEach([
+test.each([
   ["simulate --servers 5", "use --start 1,2,3,4,5"],
   ["explain --servers 5 --down 4", "use --start 1,2,3,5"],
   ["simulate --servers 5 --fail leader --fail 1", "put --start 1,2,3,4,5 before your other steps"],
@@ -28,7 +27,7 @@ test("a file's own steps get no advice to use --start, which would replace them"
   expect(err).toBe(`${note} begin with one start step per server\n`);
 });
 
-sampleEach([
+test.each([
   "simulate --servers 5 --start 1+2+3+4+5",
   "simulate --servers 5 --start 1,2,3,4,5 --fail 3",
   "simulate --servers 5 --leader 3 --down 1",
@@ -43,7 +42,7 @@ sampleEach([
   expect(await run(line.split(" "))).toMatchObject({ code: 0, err: "" });
 });
 
-slowTest("a sentence gets the note unless it says that the servers start together", async () => {
+test("a sentence gets the note unless it says that the servers start together", async () => {
   expect((await run(["simulate", "Five servers start. Who leads?"])).err).toContain(note);
   expect((await run(["simulate", "Five servers start at the same time. Who leads?"])).err).not.toContain(note);
 });

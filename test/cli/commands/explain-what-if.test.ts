@@ -5,7 +5,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { sampleEach, slowTest } from "../../support/tiers.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { argumentsOf, run, runAndGetErrors } from "../fake-io.ts";
 import { runProgram } from "../run-program.ts";
 
@@ -17,7 +17,7 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true }));
 
-sampleEach([
+test.each([
   ["five-server-restart", 4],
   ["five-server-restart", 5],
   ["late-joiner", 5],
@@ -73,7 +73,7 @@ test("JSON includes both outcomes and the point where they diverge", async () =>
   expect(whatIf.after.servers).toHaveLength(5);
 });
 
-slowTest("a simulated trace can be run again, but a trace of real logs cannot", async () => {
+test("a simulated trace can be run again, but a trace of real logs cannot", async () => {
   const trace = (await run(["simulate", "five-server-restart", "--json"])).out;
   const again = await run(["explain", "--why-not", "4"], { stdin: trace });
   expect(again.out).toContain('zk-elect explain five-server-restart --what-if "4.zxid=8"');
@@ -91,7 +91,7 @@ slowTest("a simulated trace can be run again, but a trace of real logs cannot", 
   ]);
 });
 
-slowTest("the exit code reflects the unchanged scenario", async () => {
+test("the exit code reflects the unchanged scenario", async () => {
   const files = { "c.yaml": "servers: 3\nexpect: { leader: 1 }\n" };
   expect((await run(["explain", "c.yaml", "--what-if", "1.zxid=1"], { files })).code).toBe(1);
   expect((await run(["explain", "c.yaml", "--why-not", "1"], { files })).code).toBe(1);
@@ -124,13 +124,13 @@ test("Markdown has a table, and the command as code", async () => {
   expect(why.out).toContain('```sh\nzk-elect explain five-server-restart --what-if "4.zxid=8"\n```\n');
 });
 
-slowTest("an election after a heal takes the time from the heal to the decision", async () => {
+test("an election after a heal takes the time from the heal to the decision", async () => {
   const flags = "--servers 5 --leader 3 --partition 1,2,3/4,5 --fail 3 --heal".split(" ");
   expect((await run(["explain", ...flags])).out).toMatch(/heals\.\n.*\+202 ms +S5 has had a quorum/s);
   expect((await run(["explain", ...flags, "--what-if", "2.down"])).out).toMatch(/ms +. 202 +. 202 /);
 });
 
-sampleEach([
+test.each([
   ["was on a disk before the run", "--zxid 8,8,9 --start 1+2+3 --what-if 3.zxid=8"],
   ["is accepted and then lost", "deposed-leader --what-if 4.down"],
 ])("a write that %s is not called refused", async (_, flags) => {

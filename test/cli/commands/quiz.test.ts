@@ -1,8 +1,7 @@
-import { expect } from "vitest";
-import { slowTest } from "../../support/tiers.ts";
+import { expect, test } from "vitest";
 import { run } from "../fake-io.ts";
 
-slowTest("the score counts neither a wrong answer nor a skipped question", async () => {
+test("the score counts neither a wrong answer nor a skipped question", async () => {
   const quiz = ["quiz", "five-server-restart", "--questions", "4"];
   const [first, second] = JSON.parse((await run([...quiz, "--json"])).out).questions;
   const wrong = second.answer === "a" ? "b" : "a";

@@ -1,6 +1,5 @@
 import { describe, expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
-import { sampleEach } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 const scenarios = builtinScenarios();
@@ -26,7 +25,7 @@ describe("scenarios", () => {
     );
   });
 
-  sampleEach(names)("prints %s with its comments", async (name) => {
+  test.each(names)("prints %s with its comments", async (name) => {
     const text = builtinScenarios().find((scenario) => scenario.name === name)?.text;
     expect(await run(["scenarios", name])).toMatchObject({ code: 0, out: text, err: "" });
     expect(text).toMatch(/^title:/);

@@ -40,14 +40,13 @@ describe.each(
   });
 
   // Test only every third view per scenario, to save time. Across all scenarios, each view is tested many times.
-  sampleEach(views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]))(
-    "gives the same output when simulated and when read from its trace: %s",
-    async (options) => {
-      const simulated = await run(["simulate", name, ...options]);
-      expect(await run(["table", ...options], { stdin: ndjson })).toEqual(simulated);
-      expect(await run(["table", ...options], { stdin: json })).toEqual(simulated);
-    },
-  );
+  test.each(
+    views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
+  )("gives the same output when simulated and when read from its trace: %s", async (options) => {
+    const simulated = await run(["simulate", name, ...options]);
+    expect(await run(["table", ...options], { stdin: ndjson })).toEqual(simulated);
+    expect(await run(["table", ...options], { stdin: json })).toEqual(simulated);
+  });
 
   test.each([
     [[]],
@@ -143,7 +142,7 @@ describe("the examples in --help", () => {
   });
 });
 
-sampleEach([
+test.each([
   ["S1 (1, 8), S2 (2, 9), S3 (3, 7)"],
   ["S1(myid=1, zxid=8)，S2(myid=2, zxid=9)，S3(myid=3, zxid=7)，谁会成为 Leader？"],
   ["servers: { 1: 8, 2: 9, 3: 7 }"],

@@ -18,7 +18,7 @@ describe("colour", () => {
     expect(await inPipe([])).toBe(false);
   });
 
-  test("does not change the text", async () => {
+  slowTest("does not change the text", async () => {
     const { out } = await run(restart, { columns: 80, env: utf8 });
     expect(stripVTControlCharacters(out)).toBe((await run(restart)).out);
   });
@@ -40,7 +40,7 @@ describe("colour", () => {
     expect(await inPipe(["--no-color"], { FORCE_COLOR: "1" })).toBe(false);
   });
 
-  test.each(["markdown", "csv", "ndjson", "json"])("is never used in %s", async (format) => {
+  sampleEach(["markdown", "csv", "ndjson", "json"])("is never used in %s", async (format) => {
     expect(await onTerminal(["-f", format], { FORCE_COLOR: "1" })).toBe(false);
   });
 
@@ -65,7 +65,7 @@ describe("the output width", () => {
     expect(wide).toBeGreaterThan(80);
   });
 
-  test("is that of a pipe in a file, even if the terminal is narrow and lacks Unicode", async () => {
+  slowTest("is that of a pipe in a file, even if the terminal is narrow and lacks Unicode", async () => {
     const { files } = await run([...groups, "-o", "file"], { columns: 45, env: { LANG: "C" } });
     expect(files["file"]).toBe((await run(groups)).out);
   });
@@ -99,7 +99,7 @@ sampleEach([
   }
 });
 
-test("the environment sets the language, --lang overrides it, and data is not translated", async () => {
+slowTest("the environment sets the language, --lang overrides it, and data is not translated", async () => {
   const env = { LANG: "de_DE.UTF-8", LC_MESSAGES: "zh_TW.UTF-8" };
   expect((await run(["simulate", "no-quorum"], { env })).out).toContain("沒有 Leader");
   expect((await run(["simulate", "no-quorum"], { env: { ...env, LC_ALL: "zh_CN.UTF-8" } })).out).toContain(
@@ -153,16 +153,14 @@ describe("--rounds and --server", () => {
 });
 
 describe("-o", () => {
-  test.each([
-    ["simulate", "observer"],
-    ["simulate", "observer", "--json"],
-    ["scenarios"],
-    ["schema", "cluster"],
-  ])("%s %s writes the same text to a file as to standard output", async (...argv) => {
-    const { out } = await run(argv);
-    expect(await run([...argv, "-o", "file"])).toEqual({ code: 0, out: "", err: "", files: { file: out } });
-    expect(await run([...argv, "--output", "-"])).toEqual({ code: 0, out, err: "", files: {} });
-  });
+  sampleEach([["simulate", "observer"], ["simulate", "observer", "--json"], ["scenarios"], ["schema", "cluster"]])(
+    "%s %s writes the same text to a file as to standard output",
+    async (...argv) => {
+      const { out } = await run(argv);
+      expect(await run([...argv, "-o", "file"])).toEqual({ code: 0, out: "", err: "", files: { file: out } });
+      expect(await run([...argv, "--output", "-"])).toEqual({ code: 0, out, err: "", files: {} });
+    },
+  );
 
   test("reports a file that cannot be created or written", async () => {
     const createError = systemError("EACCES", "open");

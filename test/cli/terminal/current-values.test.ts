@@ -215,7 +215,7 @@ test("a large cluster whose columns do not fit says that it leaves the zxids out
   expect(first).not.toContain("zxid now");
 });
 
-test("a narrow window keeps the zxids that its short votes need", async () => {
+slowTest("a narrow window keeps the zxids that its short votes need", async () => {
   const lines = ["99", "fail 1"];
   const argv = "simulate --zxid 1:107,1:108,2:109,1:106,1:105 --start 1+2+3+4+5 --play".split(" ");
   const [, elected, failed] = await screensOf(argv, () => lines.shift() ?? "q", { columns: 60, rows: 40 });

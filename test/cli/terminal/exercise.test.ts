@@ -1,4 +1,4 @@
-import { describe, expect, test } from "vitest";
+import { describe, expect } from "vitest";
 import { getExercise, hasExercise } from "../../../src/teaching/learn/exercises/exercises.ts";
 import { getLesson, lessonIds } from "../../../src/teaching/learn/lessons.ts";
 import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
@@ -138,13 +138,13 @@ slowTest("s skips an exercise, and b goes back as far as the list of lessons", a
   expect(places).toEqual(["3/3", "an exercise", "2/3", "1/3", "Enter: lesson 5", undefined]);
 });
 
-test("unknown text on a screen shows the keys instead of moving on", async () => {
+slowTest("unknown text on a screen shows the keys instead of moving on", async () => {
   const [, refused, next] = await typeLines("learn 1", ["what now", ""]);
   expect(refused).toBe("Only these keys work here:\n(Enter: continue, b: back, q: stop) ");
   expect(next).toContain("(2/3)");
 });
 
-test("at a question, back shows the text again, and b is an answer", async () => {
+slowTest("at a question, back shows the text again, and b is an answer", async () => {
   const [, , question, text, again, answered] = await typeInExercise("s", "", "back", "", "b");
   expect(text).toContain("(3/3)");
   expect(again).toBe(question);
@@ -170,7 +170,7 @@ sampleEach(["lesson 5", "第5课", "５"])("the list of lessons takes %s, but no
   expect((await typeLines("learn", ["no", "17", line]))[3]).toContain("Lesson 5 of");
 });
 
-test("a lesson ends with its score, and a question that was given up is not right", async () => {
+slowTest("a lesson ends with its score, and a question that was given up is not right", async () => {
   const screens = await typeInExercise("s", "", "选ａ。", "不知道", "election 5");
   expect(screens.at(-2)).toMatch(/2 of 3.*Which lesson/s);
 });

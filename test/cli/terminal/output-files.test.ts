@@ -70,7 +70,7 @@ describe("-o", () => {
     expect(readdirSync(folder)).toEqual(["old"]);
   });
 
-  test("never overwrites an input file", async () => {
+  slowTest("never overwrites an input file", async () => {
     expect(await inFolder(["simulate", "observer", "--json", "-o", "trace"])).toEqual(done);
     const trace = textOf("trace");
     symlinkSync("trace", join(folder, "link"));
@@ -83,7 +83,7 @@ describe("-o", () => {
     }
   });
 
-  test("follows a symbolic link, even a dangling one", async () => {
+  slowTest("follows a symbolic link, even a dangling one", async () => {
     mkdirSync(join(folder, "there"));
     writeFileSync(join(folder, "there/old"), "old");
     for (const name of ["old", "new"]) {
@@ -101,7 +101,7 @@ describe("-o", () => {
     expect(readdirSync(folder)).toEqual([]);
   });
 
-  test.each([
+  sampleEach([
     ["nowhere/new", "no such file or directory"],
     ["file/new", "a part of the path is not a directory"],
     ["loop", "too many symbolic links"],

@@ -72,7 +72,7 @@ test("a step that is possible nowhere gets the error about the cluster in view",
   expect(commandIn(screens)).toBeUndefined();
 });
 
-test("if no command gives the run, one line says so, and names a row at which the step works", async () => {
+slowTest("if no command gives the run, one line says so, and names a row at which the step works", async () => {
   // Without its `start`, S5 would run from the beginning.
   const command = "simulate --servers 5 --leader 3 --start 5 --play";
   const [, , refused = ""] = await typeLines(command, ["1", "fail 1"]);

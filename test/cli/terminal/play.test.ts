@@ -73,7 +73,7 @@ sampleEach([
   expect(first).toMatch(/S3 got zxid 2:0.*Enter: more notes/s);
 });
 
-test("if only some reasons fit below the table, they are those of the newest election", async () => {
+slowTest("if only some reasons fit below the table, they are those of the newest election", async () => {
   const command = "simulate --servers 5 --start 1,2,3,4,5 --fail 3 --restart 3 --partition 1,2,3/4,5 --play";
   const first = (await typeLines(command, toResult)).at(-2) ?? "";
   expect(first).toMatch(/Step 8 +\* .*higher zxid/);
@@ -86,7 +86,7 @@ slowTest("the prompt also takes a step while the notes of the scenario's own ste
   expect(screens.at(-1)).toContain("partition --then --fail leader");
 });
 
-test("without an added step, no command is printed", async () => {
+slowTest("without an added step, no command is printed", async () => {
   const screens = await typeLines("simulate --play", ["5", "", "start 3", "u", ""]);
   expect(screens.slice(4)).toEqual([screens[2], ""]);
 });
@@ -126,7 +126,7 @@ slowTest("a long series of steps keeps the newest rows and the prompt on one scr
   }
 });
 
-test.each([
+sampleEach([
   [3, 0],
   [2, 1],
 ])("added steps do not change the exit code of a scenario that expects S%i", async (leader, code) => {

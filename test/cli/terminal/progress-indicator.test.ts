@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { main } from "../../../src/cli/main.ts";
 import { ProgressLine } from "../../../src/cli/terminal/progress-indicator.ts";
 import { Output } from "../../../src/cli/terminal/write-output.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { fakeIo, run } from "../fake-io.ts";
 
 test("the first output erases the progress line, and later updates do not bring it back", () => {
@@ -58,7 +58,7 @@ sampleEach([
   expect({ ...slow, screen: slow.screen.slice(erased + `\r${eraseToEnd}`.length) }).toEqual(quick);
 });
 
-test.each([
+sampleEach([
   ["en", "searching for a change that makes S4 win: simulation 2"],
   ["zh-CN", "正在寻找能让 S4 当选的改动：第 2 次模拟"],
 ])("--why-not counts its simulations in %s", async (language, second) => {
@@ -66,7 +66,7 @@ test.each([
   expect(progressLinesOf(screen)[1]).toBe(second);
 });
 
-test("the progress of a page rises from 0% to 100% in small steps", async () => {
+slowTest("the progress of a page rises from 0% to 100% in small steps", async () => {
   const { screen } = await runWithClock("simulate five-server-restart -f html -o page.html");
   const lines = progressLinesOf(screen);
   expect(lines[0]).toBe("preparing the page");

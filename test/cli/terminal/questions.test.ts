@@ -72,7 +72,7 @@ slowTest("a question is about the run up to the step in view, with the typed ste
   expect(packed(loser)).toContain(await explain("--servers 5 --start 1,2,3 --why-not 2"));
 });
 
-test("a question at the result keeps the prompt, and is not about a later expectation", async () => {
+slowTest("a question at the result keeps the prompt, and is not about a later expectation", async () => {
   const [, , result = "", answered] = await typeLines("simulate --play", ["9", "", "why"]);
   expect(answered).toContain(result.split("\n").at(-1));
   const files = { "a.yaml": "servers: 3\nleader: 3\nsteps: [{ fail: 3 }]\nexpect: { leader: 2 }\n" };
@@ -297,7 +297,7 @@ test.each(sample(["en", "zh-CN"], 1))("in %s, the longest answers leave the last
   }
 });
 
-test("a long answer takes the lines that are kept for a reply, rather than a row of the last step", async () => {
+slowTest("a long answer takes the lines that are kept for a reply, rather than a row of the last step", async () => {
   const command = "simulate --servers 5 --leader 3 --partition 3/1,2,4,5 --pause 5 --play";
   const lines = ["99", "can clients read without a quorum?"];
   const [, , answered = ""] = await screensOf(command.split(" "), () => lines.shift() ?? "q", {

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 import { expectToFit, typeLines } from "./screens.ts";
@@ -21,7 +21,7 @@ sampleEach([
   expect(end).not.toContain("To repeat this run");
 });
 
-test("a start that no real ensemble can have gets its note", async () => {
+slowTest("a start that no real ensemble can have gets its note", async () => {
   const [, , answered] = await typeLines(restart, ["99", "1.epoch=2"]);
   expect(answered).toMatch(/S1 would lead.*newer epoch than leader S3\. This cannot happen/s);
 });

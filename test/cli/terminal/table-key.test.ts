@@ -1,6 +1,6 @@
 /** The key of `simulate --play` is checked against the text of the screens before it. */
 import { expect, test } from "vitest";
-import { sample, sampleEach } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { expectToFit, screensOf, typeLines } from "./screens.ts";
 
 const heading = /^(?:The symbols in this table:|表里的符号：)$/m;
@@ -186,7 +186,7 @@ test("a key that leaves no room for a row has the screen to itself", async () =>
   expect(answered).toMatch(/^The symbols in this table:.*\n\nRow \d+ of/s);
 });
 
-test("another protocol has no key, because its cells differ", async () => {
+slowTest("another protocol has no key, because its cells differ", async () => {
   const [, , unknown, help] = await typeLines("simulate raft-leader-fails --play", ["99", "what is for lunch?", "?"]);
   expect(unknown).toContain("Nothing matches");
   expect(help).not.toContain("symbols");

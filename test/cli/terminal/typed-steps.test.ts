@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { typeLines } from "./screens.ts";
 
 /** Types the lines under five healthy servers. Returns the answer to the first, and the steps that were taken. */
@@ -41,7 +41,7 @@ sampleEach(["wipe", "restart"])("%s of a running server says to crash it first, 
   expect((await type([`fail 1; ${word} 1`])).steps).toBe(`--fail 1 --${word} 1`);
 });
 
-test("a third side is refused after an earlier step too", async () => {
+slowTest("a third side is refused after an earlier step too", async () => {
   expect((await type(["write 1", "999", "cut S1 off from S5"])).steps).toBe("--write 1");
 });
 

@@ -79,7 +79,7 @@ describe("an invalid YAML scenario", () => {
 });
 
 describe("an invalid JSON scenario", () => {
-  test.each<[string, string, string[]]>([
+  sampleEach<[string, string, string[]]>([
     ["has an extra comma", '{"servers":\n[1,,]}', ['2:4: not valid JSON: expected a value, found ","']],
     ["is truncated", '{"servers": 3', ['1:14: not valid JSON: expected "," or "}", found the end of the text']],
     [
@@ -204,7 +204,7 @@ describe("an input file", () => {
     expect(await runAndGetErrors(["table", "odd"], { files })).toEqual(["odd: as the system puts it"]);
   });
 
-  test("overrides a built-in scenario of the same name, but a directory does not", async () => {
+  slowTest("overrides a built-in scenario of the same name, but a directory does not", async () => {
     const files = { observer: "title: Mine\nservers: 1\n" };
     expect((await run(["simulate", "observer"], { files })).out).toMatch(/^Mine\b/);
     expect(await run(["simulate", "observer"], { directories: ["observer"] })).toEqual(

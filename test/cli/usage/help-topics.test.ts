@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { languages } from "../../../src/core/messages/languages.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run } from "../fake-io.ts";
 
 sampleEach(languages)("the example scenario in the help runs and meets its expectation, in %s", async (language) => {
@@ -20,7 +20,7 @@ test("every help topic fits a terminal's width", async () => {
   }
 });
 
-test("an unknown command is an error, even with --help", async () => {
+slowTest("an unknown command is an error, even with --help", async () => {
   expect(await run(["nonsense", "--help"])).toMatchObject({ code: 2, out: "" });
   expect((await run(["version"])).out).toBe((await run(["--version"])).out);
 });

@@ -15,7 +15,7 @@ async function typeInto(argv: string[], ...lines: string[]): Promise<string> {
   return (await run([...argv, "--no-color"], { program, columns: 200, stdin: keys(), isTyped: true })).out;
 }
 
-test.each([
+sampleEach([
   ["explain --why-not 4", "explain five-server-restart --what-if"],
   ["learn", "learn 1"],
   ["learn 1", "learn 2"],

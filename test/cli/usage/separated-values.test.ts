@@ -154,7 +154,7 @@ test.each([
   expect(await errorsOf(line)).toEqual([expect.stringContaining(reason)]);
 });
 
-test.each([
+sampleEach([
   ["--servers 3 9,8,6", ["--servers 3 --zxid 9,8,6"]],
   ["--nodes 3 8 8 7", ["--nodes 3 --zxid 8,8,7"]],
   ["-n 3 9 8 6", ["-n 3 --zxid 9,8,6", "--servers 3,9,8,6"]],

@@ -2,7 +2,7 @@ import { expect, test } from "vitest";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { run, runAndGetErrors, runIn } from "../fake-io.ts";
 
-test.each([
+sampleEach([
   ["simulate --servers 5 --zxid 8,8,7", /with - for an unknown zxid$/],
   ["explain --frobnicate", /zk-elect help explain lists the options\. To start servers in turn: zk-elect explain /],
   ["explain -o jsonpath={.answer.leader}", /pipe --json to jq$/],
@@ -41,7 +41,7 @@ test("the field events leads to steps", async () => {
   ]);
 });
 
-test.each([
+sampleEach([
   "java.net.ConnectException: Connection refused\n\tat java.net.Socket.connect(Socket.java:607)\n",
   "Cannot open channel to 2 at election address /10.0.0.2:3888\n",
   "Notification time out: 60000\n",

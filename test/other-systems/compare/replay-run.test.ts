@@ -1,7 +1,7 @@
 import { expect, test } from "vitest";
 import type { Row } from "../../../src/other-systems/compare/results.ts";
 import { argumentsOf, run } from "../../cli/fake-io.ts";
-import { sample, slowTest } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 
 const print = async (command: string, stdin?: string) =>
   (await run(argumentsOf(`zk-elect ${command}`), stdin === undefined ? {} : { stdin })).out;
@@ -60,9 +60,7 @@ test("for a piped scenario, the report gives only the options", async () => {
   expect(command).toMatch(/^--protocol raft --seed [1-5]$/);
 });
 
-test.each([
-  "--protocols zookeeper --runs 5",
-  "--protocols raft --runs 1",
-  "--protocols raft",
-])("%s has no unusual run, and so no command", async (flags) =>
-  expect(await print(`compare five-server-restart ${flags}`)).not.toContain("To see that run"));
+sampleEach(["--protocols zookeeper --runs 5", "--protocols raft --runs 1", "--protocols raft"])(
+  "%s has no unusual run, and so no command",
+  async (flags) => expect(await print(`compare five-server-restart ${flags}`)).not.toContain("To see that run"),
+);

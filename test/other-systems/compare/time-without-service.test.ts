@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 interface Row {
   readonly protocol: string;
@@ -52,7 +52,7 @@ test("in every protocol, the outage lasts until a leader reaches a majority or i
   expect(rows["znode-race"]?.withoutServiceMs).toBeGreaterThan(4_000);
 });
 
-test("an outage that only a later step ends is reported with that step", async () => {
+slowTest("an outage that only a later step ends is reported with that step", async () => {
   const steps = "steps: [{ fail: [1, 2, 3] }, { write: 1 }, { restart: [1] }]";
   const rows = await compareByProtocol(`leader: 5, ${steps}`);
   for (const name of ["zookeeper", "raft", "elasticsearch"]) expect(rows[name]?.withoutServiceUntil, name).toBe(3);

@@ -6,6 +6,7 @@ import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
 import { ZooKeeperSummary } from "../../../src/other-systems/compare/measure-zookeeper.ts";
 import { RunMeter } from "../../../src/other-systems/compare/run-meter.ts";
 import { builtin, normalize, switchProtocol } from "../../../src/wiring/protocols/parse-scenario.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 function measureRun(cluster: Cluster) {
   const summary = new ZooKeeperSummary(traceHeader(cluster));
@@ -54,7 +55,7 @@ test("without a quorum there is no leader and no election time", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["leader-fails-before-commit", "lost"],
   ["leader-fails-while-committing", "kept"],
   ["leader-fails-after-commit", "none"],
@@ -71,7 +72,7 @@ test.each([
 const buildWriteScenario = (reach: number[], fail: number[], more: string[] = []) =>
   `servers: 5\nleader: 3\nsteps:\n  - write: { n: 1, reach: ${JSON.stringify(reach)} }\n  - fail: ${JSON.stringify(fail)}\n${more.map((step) => `  - ${step}\n`).join("")}`;
 
-test.each([
+sampleEach([
   // Two of five servers remain, and one of them has the write. There is no leader to decide its outcome.
   ["open", buildWriteScenario([1], [3, 4, 5])],
   // The first write is only on the old leader and is lost. The second survives on S1 and S2.

@@ -81,7 +81,7 @@ slowTest("after all faults end, the first server in the queue leads", property, 
   );
 });
 
-test("a queued server that fails wakes only the server behind it", property, async () => {
+slowTest("a queued server that fails wakes only the server behind it", property, async () => {
   await fc.assert(
     fc.asyncProperty(fc.integer({ min: 2, max: 9 }), fc.nat(8), fc.nat(1000), async (servers, at, seed) => {
       const sid = (at % servers) + 1;

@@ -4,7 +4,7 @@ import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { ZenOptions } from "../../../src/other-systems/elasticsearch/options.ts";
 import { resolveProtocolOptions } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns, slowTest } from "../../support/tiers.ts";
+import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { clusters } from "./arbitrary.ts";
 import { findViolations, longestOverlap } from "./invariants.ts";
 import { run, simulateScenario } from "./run.ts";
@@ -15,7 +15,7 @@ function rulesOf(cluster: Cluster): { minimum: number; order: string } {
 }
 
 describe("under crashes, pauses and partitions", () => {
-  test("masters are chosen by the rules and have enough joins and acknowledgements", property, () => {
+  slowTest("masters are chosen by the rules and have enough joins and acknowledgements", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(findViolations(run(cluster), rulesOf(cluster))).toEqual([]);
@@ -26,7 +26,7 @@ describe("under crashes, pauses and partitions", () => {
 
   // Both sides of a partition notice it within the same time. Pauses are tested separately, because a paused process
   // notices nothing.
-  test("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, () => {
+  slowTest("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, () => {
     fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
         expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(maxDetectionMs);
@@ -87,7 +87,7 @@ function resultOf(cluster: Cluster) {
  */
 const maxDetectionMs = 1_000 + 3 * 30_000 + 5_000;
 
-test("if minimumMasterNodes is below a majority, two masters coexist during and after a partition", async () => {
+slowTest("if minimumMasterNodes is below a majority, two masters coexist during and after a partition", async () => {
   const split = {
     partition: [
       [1, 2],
@@ -131,7 +131,7 @@ describe("the invariant checker", () => {
     expect(await mutated((event) => event)).toEqual([]);
   });
 
-  test.each<[string, (event: Record<string, unknown>) => object | undefined, RegExp]>([
+  sampleEach<[string, (event: Record<string, unknown>) => object | undefined, RegExp]>([
     [
       "a node chose the wrong candidate",
       (event) => (event["type"] === "pinged" ? { ...event, chosen: 4 } : event),

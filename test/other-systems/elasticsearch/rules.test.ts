@@ -1,6 +1,7 @@
 import { describe, expect, test } from "vitest";
 import { chooseMaster, rankCandidates } from "../../../src/other-systems/elasticsearch/election.ts";
 import { problemsOf, read } from "../../core/scenario/helpers.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { eventsOfType, findEligibleNodes, simulateScenario } from "./run.ts";
 
 const pingResponse = (sid: number, master: number | null = null) => ({ sid, master, version: 0 });
@@ -89,7 +90,7 @@ describe("the eligible node", () => {
     expect(await vacant({ fail: [1, 2, 3] })).toEqual([[]]);
   });
 
-  test("in a partition is the best candidate on a side that has enough nodes", async () => {
+  slowTest("in a partition is the best candidate on a side that has enough nodes", async () => {
     const parted = {
       partition: [
         [1, 2],

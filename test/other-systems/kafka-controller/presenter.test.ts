@@ -1,6 +1,7 @@
 import { expect, test } from "vitest";
 import { LeadershipTimes } from "../../../src/other-systems/compare/leader-time.ts";
 import { run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { clusterOf, findEligibleBrokers, presenter, scenarioStep, traceOf } from "./run.ts";
 
 const coldStartCluster = (...sids: number[]) => clusterOf([9, 9, 9], [scenarioStep({ kind: "start", sids })], null);
@@ -171,7 +172,7 @@ test("a write that no partition leader accepts is reported", () => {
   );
 });
 
-test.each([
+sampleEach([
   ["--fail 1 --restart 1", true],
   ["--pause 1 --resume 1 --fail 1 --restart 1", false],
 ])("a broker is said to be down during the election only if it was: %s", async (steps, wasDown) => {

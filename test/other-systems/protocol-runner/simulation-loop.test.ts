@@ -55,16 +55,19 @@ describe("messages", () => {
     }
   });
 
-  test("messages from different connections in the same millisecond arrive in an order that depends on the seed", async () => {
-    const orders = new Set<string>();
-    for (let seed = 1; seed <= 20; seed++) {
-      const run = await simulateSteps([startAll, sendStep(1, 3, "one"), sendStep(2, 3, "two"), { wait: 5 }], {
-        network: { seed },
-      });
-      orders.add(formatReceivedInputs(run).join());
-    }
-    expect([...orders].sort()).toEqual(["1 3 one,1 3 two", "1 3 two,1 3 one"]);
-  });
+  slowTest(
+    "messages from different connections in the same millisecond arrive in an order that depends on the seed",
+    async () => {
+      const orders = new Set<string>();
+      for (let seed = 1; seed <= 20; seed++) {
+        const run = await simulateSteps([startAll, sendStep(1, 3, "one"), sendStep(2, 3, "two"), { wait: 5 }], {
+          network: { seed },
+        });
+        orders.add(formatReceivedInputs(run).join());
+      }
+      expect([...orders].sort()).toEqual(["1 3 one,1 3 two", "1 3 two,1 3 one"]);
+    },
+  );
 
   test("messages wait until 1 ms after a process resumes and its timers have fired, and heartbeats are dropped", async () => {
     const run = await simulateSteps([

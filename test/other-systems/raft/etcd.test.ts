@@ -3,6 +3,7 @@ import { compare, explain, readScenario, run, simulateProtocol } from "../../../
 import { resolveCluster } from "../../../src/library/scenario.ts";
 import { resolveProtocolOptions } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run as runProgram } from "../../cli/fake-io.ts";
+import { slowTest } from "../../support/tiers.ts";
 
 const leaderFails = { servers: 3, leader: 1, steps: [{ fail: [1] }] };
 const etcd = { electionTimeout: [1000, 2000], heartbeat: 100, preVote: true, checkQuorum: true };
@@ -25,7 +26,7 @@ test.each([
   expect(resolveProtocolOptions(resolveCluster({ ...leaderFails, ...fields }, options))).toEqual(settings);
 });
 
-test("a trace and its explanation name Raft and the preset, and the header reproduces the run", async () => {
+slowTest("a trace and its explanation name Raft and the preset, and the header reproduces the run", async () => {
   const simulated = await runProgram(["simulate", "partition", "--protocol", "etcd", "--json"]);
   const header = JSON.parse(simulated.out.split("\n")[0] ?? "");
   expect(header).toMatchObject({ protocol: "raft", preset: "etcd" });

@@ -229,7 +229,7 @@ describe("an explanation", () => {
     expect(gone).toMatchObject([{ alone: false }, { alone: true }]);
   });
 
-  test("reports which failed terms had a winner, and whether timeouts are too short for the network", async () => {
+  slowTest("reports which failed terms had a winner, and whether timeouts are too short for the network", async () => {
     const lossy = { latency: [1, 20], loss: 0.3, seed: 7 };
     const won = await simulateScenario({ servers: 5, leader: 5, network: lossy, steps: [{ fail: [5] }] });
     const wins = won.events.filter((event) => event.type === "won").length;

@@ -52,11 +52,16 @@ test("--step explains a single step, and rejects a step that does not exist", as
   expect([code, err]).toEqual([2, expect.stringContaining("--step")]);
 });
 
-test("after a cold start no previous leader is reported, and late servers are not counted in the race", async () => {
-  const args = ["five-server-cold-start", "--protocol", "kafka-controller"];
-  expect((await run(["simulate", ...args])).out).not.toContain("at first");
-  expect((await run(["explain", ...args])).out).toMatch(/S2-S5 +joined the cluster when \/controller already existed/);
-});
+slowTest(
+  "after a cold start no previous leader is reported, and late servers are not counted in the race",
+  async () => {
+    const args = ["five-server-cold-start", "--protocol", "kafka-controller"];
+    expect((await run(["simulate", ...args])).out).not.toContain("at first");
+    expect((await run(["explain", ...args])).out).toMatch(
+      /S2-S5 +joined the cluster when \/controller already existed/,
+    );
+  },
+);
 
 slowTest("a sentence with a thousand trace lines cites their number instead of listing them", async () => {
   const { out } = await run(["explain", "kafka-herd", "--source"]);

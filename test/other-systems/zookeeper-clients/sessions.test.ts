@@ -1,6 +1,6 @@
 import { expect, test } from "vitest";
 import { explain, run, table } from "../../../src/index.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 const seeds = Array.from({ length: 20 }, (_, index) => index + 1);
 
@@ -21,7 +21,7 @@ sampleEach(["curator", "znode-race", "kafka-controller"])(
   },
 );
 
-test("a lost ping is sent again, so it does not cost a latch its leadership", async () => {
+slowTest("a lost ping is sent again, so it does not cost a latch its leadership", async () => {
   for (const seed of seeds) {
     const network = { seed, loss: 0.1, latency: [1, 20] } as const;
     const { events } = await run({ protocol: "curator", servers: 3, leader: 1, steps: [{ wait: 600_000 }], network });
@@ -29,7 +29,7 @@ test("a lost ping is sent again, so it does not cost a latch its leadership", as
   }
 });
 
-test("a step waits until a client with a very short session has reconnected", async () => {
+slowTest("a step waits until a client with a very short session has reconnected", async () => {
   for (const seed of seeds) {
     const scenario = { servers: 3, leader: 1, steps: [{ pause: [1] }, { resume: [1] }], network: { seed } };
     const { result } = await run(scenario, { protocol: "znode-race", set: "znode-race.sessionTimeout=300" });

@@ -4,6 +4,7 @@ import { gzipSync } from "node:zlib";
 import { expect, test, vi } from "vitest";
 import { MemoryBudget } from "../../../src/real-ensembles/archives/archive.ts";
 import { openArchive } from "../../../src/real-ensembles/archives/open-archive.ts";
+import { slowTest } from "../../support/tiers.ts";
 import { tarOf } from "./build-archive.ts";
 
 function paddedLog(records: Uint8Array, length: number): Buffer {
@@ -37,7 +38,7 @@ test("short transaction logs are read in any order without unpacking the archive
   expect(countPasses()).toBe(1);
 });
 
-test("the padding of a transaction log is not cached, but can be read", async () => {
+slowTest("the padding of a transaction log is not cached, but can be read", async () => {
   const log = paddedLog(Buffer.from("a transaction with the text of a znode\n".repeat(100)), 8 << 20);
   const { contents, keep } = await open({ "log.1": log });
   expect(keep).toHaveBeenCalledTimes(2);

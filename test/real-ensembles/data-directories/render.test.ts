@@ -221,7 +221,7 @@ describe("a rebuild", () => {
 });
 
 describe("the tables", () => {
-  test.each<[string, Startups[number], string, string]>([
+  sampleEach<[string, Startups[number], string, string]>([
     ["2 | 1:5", movedOn, "snapshot and 5 transactions", "snapshot、5 个事务"],
     ["1 | 1:5", fiveInSnapshot, "snapshot", "snapshot"],
     ["0 | 0", disk(""), "snapshot", "snapshot"],
@@ -236,7 +236,7 @@ describe("the tables", () => {
   });
 
   const emptyLeader = disk("", { epoch: 9 });
-  test.each<[string, string, Startups]>([
+  sampleEach<[string, string, Startups]>([
     ["none", "无", [five, five]],
     ["none, if the snapshots agree on older writes", "无，前提是各快照中较早的写入一致", [five, threeInSnapshot]],
     ["unknown", "未知", [five, five, undefined]],
@@ -289,7 +289,7 @@ describe("the text below the tables", () => {
   const acknowledged = "acknowledged to clients";
   const run = (order: string) => ["To see the loss", `simulate . --start ${order}`];
 
-  test.each<[string, Startups, string[]]>([
+  sampleEach<[string, Startups, string[]]>([
     ["nothing is lost", [five, five, five], [copy]],
     ["a minority has more", [nine, five, five], ["No quorum has", copy, ...run("2+3,1")]],
     ["a quorum has more", [nine, nine, movedOn], [acknowledged, copy, ...run("2+3,1")]],

@@ -3,7 +3,7 @@ import { diagnoseInputs, findDiagnosisInputs } from "../../../src/real-ensembles
 import { readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
 import { createContext, type Files, formatError, refusalOf } from "../../support/machine.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { tarOf } from "../archives/build-archive.ts";
 import { compose, dataDir, firstSnapshot, inFolder, serverLog, sharedLog, srvr, threeLogs, zooCfg } from "../inputs.ts";
 import { cfg, logOf } from "./support/log-builder.ts";
@@ -68,7 +68,7 @@ describe("other files in a folder", () => {
   const clutter = { "gc.log": "GC\n", "web.log": "", "zk2.log": "" };
   const log = { "zk1.log": serverLog(1) };
 
-  test("get only a note, except for an empty log of ZooKeeper", async () => {
+  slowTest("get only a note, except for an empty log of ZooKeeper", async () => {
     const files = {
       ...log,
       ...clutter,
@@ -83,7 +83,7 @@ describe("other files in a folder", () => {
     expect(unusable).toEqual(["./zk2.log"]);
   });
 
-  test("get a reason each if the user names them, or if the folder has nothing else", async () => {
+  slowTest("get a reason each if the user names them, or if the folder has nothing else", async () => {
     expect(await diagnose({ ...log, ...clutter })).toMatchObject({ notes: [], unusable: Object.keys(clutter) });
     expect((await diagnose({ ...config, ...clutter }, ["."])).unusable).toEqual(["./zk2.log"]);
     expect(await refusalOf(() => diagnose({ "gc.log": "GC\n", "web.log": "" }, ["."]))).toMatch(/gc.log.*\n.*web.log/);
@@ -98,7 +98,7 @@ describe("other files in a folder", () => {
   });
 });
 
-test.each([
+sampleEach([
   ["zk1 zoo.cfg", true],
   ["zk1 -", true],
   ["zk1 zk.log", false],
@@ -111,7 +111,7 @@ test.each([
   expect(filter.diskArguments?.join(" ")).toBe(suitExplain ? args : undefined);
 });
 
-test("a truncated archive proves neither health nor damage", async () => {
+slowTest("a truncated archive proves neither health nor damage", async () => {
   const archive = tarOf({ ...config, ...threeLogs(), ...dataDir(1), "last.bin": "x".repeat(500) });
   expect(await diagnose({ "a.tar": archive })).toMatchObject({
     verdict: { kind: "healthy" },
@@ -190,7 +190,7 @@ describe("two ensembles", () => {
     expect((await diagnose({ ...configs, ...logs })).ensembles).toMatchObject(ensembles);
   });
 
-  test("each name their files that are not logs", async () => {
+  slowTest("each name their files that are not logs", async () => {
     const others = { "prod/a.log": "GC\n", "test/b.log": "GC\n" };
     const { unusable } = await diagnose({ ...configs, ...prodLogs, ...inFolder("test", threeLogs(0.1)), ...others });
     expect(unusable).toEqual(Object.keys(others));
@@ -205,7 +205,7 @@ describe("two ensembles", () => {
     });
   });
 
-  test("without logs are healthy if --ignore names their only problem", async () => {
+  slowTest("without logs are healthy if --ignore names their only problem", async () => {
     const args = ["diagnose", ...Object.keys(faultyConfigs)];
     expect((await run(args, { files: faultyConfigs })).code).toBe(1);
     expect((await run([...args, "--ignore", "not-in-list"], { files: faultyConfigs })).code).toBe(0);

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Readable } from "node:stream";
 import { gzipSync } from "node:zlib";
-import { afterAll, expect, test } from "vitest";
+import { afterAll, expect } from "vitest";
 import { runIn } from "../../cli/fake-io.ts";
 import { runProgram } from "../../cli/run-program.ts";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
@@ -41,7 +41,7 @@ sampleEach([
   }
 });
 
-test("commands that do not read logs ask the user to unpack an archive", async () => {
+slowTest("commands that do not read logs ask the user to unpack an archive", async () => {
   writeFileSync(join(folder, "cluster.zip"), zipOf({ "cluster.yaml": text }));
   writeFileSync(join(folder, "cluster.tgz"), gzipSync(tarOf({ "cluster.yaml": text })));
   for (const command of ["simulate", "table", "compare"]) {

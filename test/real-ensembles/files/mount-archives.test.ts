@@ -3,6 +3,7 @@ import { decodeAllText } from "../../../src/real-ensembles/diagnose/input/peek.t
 import { findLogs, openLog } from "../../../src/real-ensembles/files/find-log-files.ts";
 import { mountArchives } from "../../../src/real-ensembles/files/mount-archives.ts";
 import { createContext, type Files, refusalOf, type Setup } from "../../support/machine.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { tarOf } from "../archives/build-archive.ts";
 import { cfg } from "../diagnose/support/log-builder.ts";
 import { inFolder, serverLog, zooCfg } from "../inputs.ts";
@@ -20,7 +21,7 @@ async function readAll(args: string, files: Files, setup: Setup = {}) {
 const logs = { "zk1.log": "one\n", "old/zk2.log": "two\n" };
 const archive = tarOf(logs);
 
-test.each<[string, string, Files, Setup]>([
+sampleEach<[string, string, Files, Setup]>([
   ["a.tar", "a.tar", { "a.tar": archive }, {}],
   ["a.tar/ ./a.tar", "a.tar", { "a.tar": archive }, {}],
   ["download", "download", { download: archive }, {}],
@@ -104,7 +105,7 @@ describe("a configuration in an archive", () => {
   const older = { "zoo.cfg": cfg([1, 2]) };
   const current = { "zk1/zoo.cfg": zooCfg, "zk1/zk.log": serverLog(1) };
 
-  test.each<[string, string, Files, Files, number]>([
+  sampleEach<[string, string, Files, Files, number]>([
     ["differs from the server's own", "zk1", older, current, 1],
     ["equals one of the server's own", "zk1", { "zoo.cfg": zooCfg }, { ...current, "zk1/zz.cfg": cfg([1]) }, 0],
     ["differs from a named file", "zk1 conf/zk1.cfg", older, { "conf/zk1.cfg": zooCfg, "zk1/zk.log": "" }, 1],

@@ -4,7 +4,7 @@ import { planLab } from "../../../src/real-ensembles/lab/plan.ts";
 import type { LabRun } from "../../../src/real-ensembles/lab/verdict.ts";
 import { loadCluster } from "../../../src/wiring/input/load-scenario.ts";
 import { createContext } from "../../support/machine.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { logOf } from "../diagnose/support/log-builder.ts";
 
 const election = ["LOOKING", "New election. My id = 2, proposed zxid=0x0"];
@@ -24,7 +24,7 @@ async function findDivergences(messages: string[], listChanges: LabRun["listChan
   return tally.divergences.map(({ record }) => messages[record.line - 1] ?? "");
 }
 
-test("a decision is checked against the member list that the server had at that time", async () => {
+slowTest("a decision is checked against the member list that the server had at that time", async () => {
   const log = [...twoVotes, "LEADING"];
   const growAfter = (afterLine: number) => [{ sid: 2, afterLine, members: [1, 2, 3, 4, 5] }];
   expect(await findDivergences(log, growAfter(log.length))).toEqual([]);
@@ -39,7 +39,7 @@ slowTest("a better vote for an unlisted server may keep a real server from decid
   expect(await findDivergences([...quorum, unlisted, timeout, "LEADING"])).toEqual(["LEADING"]);
 });
 
-test.each([
+sampleEach([
   ["after the setup", "three-server-leader-fails", 5, 1, false],
   ["of the setup if no other follows", "three-server-leader-fails", 10, 2, true],
   ["of a scenario without a setup", "late-joiner", 0, 2, false],

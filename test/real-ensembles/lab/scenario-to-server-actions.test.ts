@@ -181,7 +181,7 @@ sampleEach(Object.entries(realWrites))(
   },
 );
 
-test("with a wipe, the lab tracks the writes, also those of the initial leader", async () => {
+slowTest("with a wipe, the lab tracks the writes, also those of the initial leader", async () => {
   expect((await reportWrites("empty-disks"))[0]).toBe(
     "before step 1, 1:1-1:8 from leader S3: missing on S1, S2 and S3",
   );

@@ -1,7 +1,7 @@
 // On a busy machine, the thread that runs the election lags behind the thread that logs the notifications.
 
 import { expect, test } from "vitest";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { ThreadedServer } from "./support/threaded-server.ts";
 import { traceLogs } from "./support/trace-logs.ts";
 
@@ -165,7 +165,7 @@ test("a report can arrive after the decision even if whole seconds do not show f
   expect(divergences).toEqual([]);
 });
 
-test.each<[string, Line[]]>([
+sampleEach<[string, Line[]]>([
   ["another vote was logged after it", [whileFollowing([2, "LOOKING", 2, 1])]],
   ["it was logged 2 s earlier", [2000]],
 ])("a vote from before the election completes no quorum if %s", async (_, between) => {

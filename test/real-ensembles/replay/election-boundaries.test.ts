@@ -20,7 +20,7 @@ import {
 const asks = S3.hears(2, 2, asLeader);
 const won = [S3.votes(), S3.hears(1, 3), 100, S3.is("LEADING")];
 
-test.each<[string, Script, number[]]>([
+sampleEach<[string, Script, number[]]>([
   ["a server comes while another looks", [S1.looks(), S1.is("LOOKING"), 5000, S2.looks()], [0]],
   ["one of two servers has decided", [S1.looks(), S3.looks(), S1.is("FOLLOWING"), 5000, S2.looks()], [0]],
   ["the only server has decided", [S1.looks(), S1.enters("FOLLOWING", null), 5000, S2.looks()], [0, 5000]],
@@ -68,7 +68,7 @@ test.each<[string, Script, number[]]>([
 const allLogs = [election(3, 1), S2.joins(3, 1)];
 
 // The next election follows at 9 s.
-test.each<[string, Script, number]>([
+sampleEach<[string, Script, number]>([
   ["the leader's exit", [allLogs, 5000, S3.exits()], 5000],
   ["a follower's exit", [allLogs, 5000, S2.exits()], 9000],
   ["the leader's crash", [allLogs, 5000, S1.seesCrash(3)], 5000],

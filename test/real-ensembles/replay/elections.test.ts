@@ -11,6 +11,7 @@ import {
 } from "../../../src/real-ensembles/replay/elections.ts";
 import { openLogFiles } from "../../../src/wiring/logs/open-log-files.ts";
 import { createContext, refusalOf } from "../../support/machine.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { follows, looks } from "../diagnose/support/ensemble-logs.ts";
 import { logOf, notificationEntry } from "../diagnose/support/log-builder.ts";
 import { serverLog, zooCfg } from "../inputs.ts";
@@ -24,7 +25,7 @@ async function open(log = serverLog(1, 0, ...follows(600, 1, 2))) {
 const between = parseTimeArgument("10:05", 0);
 const ignore = () => {};
 
-test.each<[ElectionSelection, number[]]>([
+sampleEach<[ElectionSelection, number[]]>([
   [{}, [1, 2]],
   [{ election: 2 }, [2]],
   [{ since: between }, [2]],

@@ -20,7 +20,7 @@ slowTest("a report does not wait for a decision if its sender is already LOOKING
   expect((decision[0]?.t ?? 0) - (late[0]?.t ?? 0)).toBe(262 - 26);
 });
 
-test("an observer receives the old votes in its replies without delay", async () => {
+slowTest("an observer receives the old votes in its replies without delay", async () => {
   // Servers 1 and 2 are LOOKING again, and reply to observer 4 with the leader that they had decided on before.
   const heard = await findEventsFromLines("observer-leader-crash", "zookeeper-4.log:178", "zookeeper-4.log:207");
   const receives = heard.filter(({ type }) => type === "receive");

@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import {
   asFollower,
   asLeader,
@@ -15,7 +16,7 @@ import {
 const closed = "java.io.EOFException";
 const reconfigured = "java.lang.Exception: changes proposed in reconfig";
 
-test.each<[string, Script, string]>([
+sampleEach<[string, Script, string]>([
   ["nothing happens", [], "LEADING"],
   ["it closes its follower's connection", [S1.leaves(closed), S1.looks()], "LEADING?"],
   ["its follower times out", [S1.leaves("Read timed out"), S1.looks()], "LEADING"],

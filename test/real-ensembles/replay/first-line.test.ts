@@ -44,7 +44,7 @@ describe("in real logs", () => {
     const without = (name: string) =>
       Object.fromEntries(Object.entries(files).filter(([file]) => !file.includes(name)));
 
-    test("the leader stays, also without its follower's log", async () => {
+    slowTest("the leader stays, also without its follower's log", async () => {
       expect(await openingOf("explain", files)).toMatch(/^S3 leads/);
       expect(await openingOf("explain", without("zk2"))).toMatch(/^S3 leads/);
     });
@@ -66,7 +66,7 @@ describe("in real logs", () => {
     });
   });
 
-  test("a server without a log does not hide an outage after which the others restart", async () => {
+  slowTest("a server without a log does not hide an outage after which the others restart", async () => {
     const { "zookeeper-2.log": _, ...files } = logsOf("restored-copy");
     expect(await openingOf("diagnose", files)).toContain("2 outages");
   });
@@ -152,7 +152,7 @@ describe("if a server restarts and all its peers refuse it", () => {
     expect((await run(["explain", "-"], { stdin })).out).toMatch(/^S1 has no leader\./);
   });
 
-  test.each([2, 3])("the leader stays if S%i still logs", async (busy) => {
+  sampleEach([2, 3])("the leader stays if S%i still logs", async (busy) => {
     expect(await openingOf("explain", writeLogs({ stopped: [1], restarted: 1, busy }))).toMatch(/^S3 leads/);
   });
 

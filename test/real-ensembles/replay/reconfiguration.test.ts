@@ -5,7 +5,7 @@
 import { describe, expect, test } from "vitest";
 import type { MembersEvent, TraceServer } from "../../../src/core/trace/format/events.ts";
 import { run, runIn } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { logsFolder } from "../logs/support/recordings.ts";
 import { logsOf, traceLogs } from "./support/trace-logs.ts";
 
@@ -15,7 +15,7 @@ const sidsOf = (servers: readonly { readonly sid: number }[]) => servers.map(({ 
 describe("a removed server", () => {
   const logs = logsOf("removed-member");
 
-  test("votes until the line that removes it, and does not count afterwards", async () => {
+  slowTest("votes until the line that removes it, and does not count afterwards", async () => {
     const { header, events, result } = await traceLogs(logs);
     expect(sidsOf(votersIn(header.cluster.servers))).toEqual([1, 2, 3]);
     const changes = events.filter((event): event is MembersEvent => event.type === "members");
@@ -24,7 +24,7 @@ describe("a removed server", () => {
     expect(result.servers.filter(({ member }) => member === false)).toMatchObject([{ sid: 3 }]);
   });
 
-  test("is down once its leader loses it, because no other server dials it", async () => {
+  slowTest("is down once its leader loses it, because no other server dials it", async () => {
     const { events, result } = await traceLogs(logs);
     expect(result.servers.map(({ state }) => state)).toEqual(["LOOKING", "DOWN", "DOWN"]);
     const end = events.find((event) => event.type === "state" && event.sid === 3 && event.to === "DOWN");
@@ -35,7 +35,7 @@ describe("a removed server", () => {
     expect(going.result.servers.at(-1)).toMatchObject({ sid: 3, state: "FOLLOWING", member: false });
   });
 
-  test("does not appear in later elections", async () => {
+  slowTest("does not appear in later elections", async () => {
     const { out } = await run(["trace", ...Object.keys(logs), "--election", "3"], { files: logs });
     const [header, ...rest] = out
       .trimEnd()
@@ -45,12 +45,12 @@ describe("a removed server", () => {
     expect(sidsOf(rest.at(-1).servers)).toEqual([1, 2]);
   });
 
-  test("is explained as not leading because it is not a member", async () => {
+  slowTest("is explained as not leading because it is not a member", async () => {
     const { out } = await run(["explain", ...Object.keys(logs), "--why-not", "3"], { files: logs });
     expect(out.replace(/\s+/g, " ")).toContain("Not a member.");
   });
 
-  test.each([
+  sampleEach([
     [
       "en",
       [
@@ -72,7 +72,7 @@ describe("a removed server", () => {
 describe("servers that join and take over", () => {
   const logs = logsOf("left-behind");
 
-  test("new servers vote from the time they are added", async () => {
+  slowTest("new servers vote from the time they are added", async () => {
     const { header, events, divergences } = await traceLogs(logs);
     expect(header.cluster.servers.map(({ role, member = true }) => [role, member])).toEqual([
       ...[1, 2, 3].map(() => ["participant", true]),
@@ -111,7 +111,7 @@ describe("servers that join and take over", () => {
   });
 });
 
-test("the newest configuration gives the final members if no log does", async () => {
+slowTest("the newest configuration gives the final members if no log does", async () => {
   const { out } = await runIn(logsFolder, ["trace", "3.8.0-reconfig-add-server", "--all"]);
   const changes = out.split("\n").filter((line) => line.includes('"type":"members"'));
   expect(changes.map((line) => JSON.parse(line).voters)).toEqual([
@@ -125,7 +125,7 @@ test("a server that connects before it is added gets its own row, and not that o
   expect(out).toMatch(/S3 is elected .* LEADING +unknown\n +by 06:06:53 .* LEADING +FOLLOWING\n/);
 });
 
-test("a vote that an unknown member list may explain is unchecked, and no disagreement", async () => {
+slowTest("a vote that an unknown member list may explain is unchecked, and no disagreement", async () => {
   const { code, out } = await runIn(logsFolder, ["trace", "with-reconfigured-members", "--replay", "--json"]);
   expect([code, JSON.parse(out)]).toMatchObject([0, { agrees: true, unknown: 1 }]);
 });

@@ -8,7 +8,7 @@ import type { ReceiveEvent, TraceEvent, Vote } from "../../../src/core/trace/for
 import { hexZxid } from "../../../src/core/zxid.ts";
 import { runIn } from "../../cli/fake-io.ts";
 import { ndjson, read } from "../../core/trace/helpers.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { logsFolder } from "../logs/support/recordings.ts";
 import { configOf, isObserved, lineAt, logsOf, recorded, textOf, traceLogs } from "./support/trace-logs.ts";
 
@@ -43,10 +43,13 @@ test("the final leader is compared in nearly all recordings", () => {
   expect([recorded.filter(canCompareLeader).length, recorded.length]).toEqual([57, 59]);
 });
 
-test.each(Object.keys(disagreeing))("%s agrees with the algorithm if each server has its own zoo.cfg", async (name) => {
-  const { code, out } = await runIn(logsFolder, ["trace", name, "--replay"]);
-  expect([code, out]).toEqual([0, expect.stringMatching(/^The logs agree with the election algorithm/)]);
-});
+sampleEach(Object.keys(disagreeing))(
+  "%s agrees with the algorithm if each server has its own zoo.cfg",
+  async (name) => {
+    const { code, out } = await runIn(logsFolder, ["trace", name, "--replay"]);
+    expect([code, out]).toEqual([0, expect.stringMatching(/^The logs agree with the election algorithm/)]);
+  },
+);
 
 describe.each(sample(recorded, 10))("%s", async (name) => {
   const logs = logsOf(name);

@@ -2,7 +2,7 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
 import { property, runs, seededBy } from "../../support/property-runs.ts";
-import { sample } from "../../support/tiers.ts";
+import { sample, sampleEach } from "../../support/tiers.ts";
 import { findDiscrepancies } from "./support/check-against-logs.ts";
 import { consistentRecordings, variantsOf } from "./support/log-variants.ts";
 import { logsOf, runTraceCommand } from "./support/recordings.ts";
@@ -14,13 +14,13 @@ test.each(sample(consistentRecordings))("the trace of recording %s passes the re
 
 // In these recordings, the servers disagree about the members or their ids, so no single interpretation of an election
 // fits all logs.
-test.each([
-  "members-disagree",
-  "unlisted-follower",
-])("the trace of %s passes the checks that apply when servers disagree on the members", async (name) => {
-  const files = logsOf(name);
-  expect(findDiscrepancies({ files, lines: await runTraceCommand(files) }, false)).toEqual([]);
-});
+sampleEach(["members-disagree", "unlisted-follower"])(
+  "the trace of %s passes the checks that apply when servers disagree on the members",
+  async (name) => {
+    const files = logsOf(name);
+    expect(findDiscrepancies({ files, lines: await runTraceCommand(files) }, false)).toEqual([]);
+  },
+);
 
 /** Matches the discrepancies that count as errors even if log lines are missing or clocks are far apart. */
 const basicErrorPattern =

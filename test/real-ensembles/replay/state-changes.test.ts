@@ -1,11 +1,12 @@
 import { expect, test } from "vitest";
 import { observerZxid } from "../../../src/real-ensembles/logs/records.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { asFollower, check, S1, S2, S3, type Script, second, trace, twinOf } from "./support/script.ts";
 
 const following = S3.joins(2, 1);
 const leading = S3.winsWith(1);
 
-test.each<[string, Script, string, string?]>([
+sampleEach<[string, Script, string, string?]>([
   ["a first start", S3.starts(), "start"],
   ["a start and the line LOOKING", [S3.starts(), S3.is("LOOKING")], "start"],
   ["a second start", [following, S3.leaves("EOFException"), S3.starts()], "restart"],
@@ -37,7 +38,7 @@ test("a log that begins with election epoch 1 begins with a start", () => {
   expect(trace(S1.votes()).events("state")).toMatchObject([{ from: "DOWN", reason: "start", electionEpoch: 1 }]);
 });
 
-test.each<[string, Script, string]>([
+sampleEach<[string, Script, string]>([
   ["begins with a timeout", [S1.timesOut(), 5000, S1.timesOut()], "LOOKING"],
   ["begins with a vote", [S3.looks(), S1.hears(2, 2), S1.is("FOLLOWING"), S1.looks()], "LOOKING FOLLOWING LOOKING"],
   [

@@ -1,5 +1,5 @@
 import { readFileSync } from "node:fs";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
 
@@ -27,7 +27,7 @@ sampleEach(["trace -f table", "explain --full"])(
   },
 );
 
-test("the table's document has the quorum of groups only with a zoo.cfg", async () => {
+slowTest("the table's document has the quorum of groups only with a zoo.cfg", async () => {
   expect(await listNeeds(logs)).toEqual([null]);
   expect(await listNeeds({ ...logs, "zoo.cfg": `${["dataDir=/data", ...servers, ...groups].join("\n")}\n` })).toEqual([
     2,

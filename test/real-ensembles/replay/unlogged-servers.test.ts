@@ -1,5 +1,6 @@
 // S2 has no log, so its states and votes are inferred from the logs of the others.
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import {
   asFollower,
   asLeader,
@@ -17,7 +18,7 @@ const votedFor3 = [S1.votes(), S1.hears(2, 3), S1.adopts(3), S1.is("FOLLOWING")]
 const asks = (details?: VoteDetails) => S1.hears(2, 2, { ...asFollower, ...details });
 const asksLeader = (details?: VoteDetails) => S3.hears(2, 2, { ...asLeader, ...details });
 
-test.each<[string, Script, string]>([
+sampleEach<[string, Script, string]>([
   ["changes its vote", [S1.hears(2, 2), S1.hears(2, 3)], "LOOKING?"],
   ["votes in a later election", [S1.hears(2, 2), S1.hears(2, 2, { electionEpoch: 2 })], "LOOKING? LOOKING?"],
   ["adopts a vote with a higher epoch", [S1.hears(2, 2), S1.hears(2, 3, { peerEpoch: 1 })], "LOOKING?"],

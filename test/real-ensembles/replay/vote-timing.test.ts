@@ -193,7 +193,7 @@ test("a vote from before an election is enough to check its decision", () => {
   expect(check([S3.starts(), S3.hears(1, 1), S3.looks(), S3.is("LEADING")]).divergences).toHaveLength(1);
 });
 
-test.each<[string, Script, string[]]>([
+sampleEach<[string, Script, string[]]>([
   ["counts if the server sends it on", [1000, S1.votes(), S1.hears(1, 3)], ["1000", "0"]],
   ["is no cause after more than a second", [1001, S1.votes(), S1.hears(1, 3)], ["1001", "1003"]],
   [
@@ -223,7 +223,7 @@ test.each<[string, Script, string[]]>([
   expect(fromS3(script).filter(({ at }) => at === "0")).toHaveLength(1);
 });
 
-test.each<[string, Script, number[]]>([
+sampleEach<[string, Script, number[]]>([
   ["in its place", [S1.hears(4, 4), S1.hears(1, 5)], [5, 4, 1]],
   ["after one other vote", [S1.hears(4, 4), S1.hears(1, 4), S1.hears(1, 5)], [4, 5, 1, 1]],
   [

@@ -161,7 +161,7 @@ test("ClickHouse Keeper gets its states shown, and no prediction", async () => {
   expect((await status({ ...hosts, b: starting })).servers[1]?.state).toBe("NOT_SERVING");
 });
 
-test.each([
+sampleEach([
   ["closed", undefined, "maxClientCnxns"],
   ["tls", "UNABLE_TO_VERIFY_LEAF_SIGNATURE", "the CA of the server's certificate is unknown"],
   ["tls", "ERR_SSL_TLSV13_ALERT_CERTIFICATE_REQUIRED", "the server wants a client certificate"],

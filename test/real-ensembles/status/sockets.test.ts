@@ -6,7 +6,7 @@ import { afterEach, expect, test } from "vitest";
 import { nodeNetwork } from "../../../src/cli/node/network.ts";
 import { run, runAndGetErrors } from "../../cli/fake-io.ts";
 import { runProgram } from "../../cli/run-program.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { parseStatus, readRecording } from "./recorded-servers.ts";
 
 const servers: Server[] = [];
@@ -78,7 +78,7 @@ test("a silent server is reported as silent", async () => {
   });
 });
 
-test("a response that never ends is cut off at the timeout", async () => {
+slowTest("a response that never ends is cut off at the timeout", async () => {
   const address = await tcp((socket) => {
     const timer = setInterval(() => socket.write("."), 5);
     socket.on("close", () => clearInterval(timer)).write(".");
@@ -90,7 +90,7 @@ test("a response that never ends is cut off at the timeout", async () => {
   });
 });
 
-test("an endless flood is cut off at the size limit", async () => {
+slowTest("an endless flood is cut off at the size limit", async () => {
   const flood = (stream: NodeJS.WritableStream) =>
     new Readable({
       read(size) {
@@ -109,7 +109,7 @@ test("a closed port is unreachable, and a connection that closes at once has no 
   expect(await runStatus(closing)).toMatchObject({ state: "UNREACHABLE", error: { detail: "ECONNREFUSED" }, code: 1 });
 });
 
-test.each([
+sampleEach([
   ["terminal escapes", "\u001b[2J\u001b]0;x\u0007\u202eevil\u009b\r\nmore", "]0;xevil"],
   ["binary data", Buffer.from([0xff, 0, 0xfe, 0x41]), "??A"],
   ["a secret", "password=hunter2", "password=***"],

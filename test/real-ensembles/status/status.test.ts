@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sample, sampleEach } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import {
   asSid,
   createRecordedServer,
@@ -40,7 +40,7 @@ describe.each(
   });
 });
 
-test.each([
+sampleEach([
   ["looking-observer", "NOT_SERVING", null],
   ["default-whitelist", "STANDALONE", "0x0"],
   ["uncommitted-leader", "LEADING", "0x200000001"],
@@ -133,7 +133,7 @@ describe("the prediction", () => {
     expect(kindsOf(result.notes)).toContain("new-epoch");
   });
 
-  test("lets a follower that got a snapshot of the new epoch beat a higher sid", async () => {
+  slowTest("lets a follower that got a snapshot of the new epoch beat a higher sid", async () => {
     const hosts = {
       ...healthy,
       zk1: createRecordedServer("follower", asSid(1), withZxid("0x200000000")),
@@ -150,13 +150,13 @@ describe("the prediction", () => {
     expect(result.text).toContain("This is uncertain. Writes may be in progress");
   });
 
-  test.each([
-    "0x100000006",
-    "0x100000009",
-  ])("is uncertain if a follower is at %s and the leader is not", async (zxid) => {
-    const result = await status({ ...healthy, zk2: createRecordedServer("follower", withZxid(zxid)) });
-    expect(result).toMatchObject({ code: 0, next: { outcome: "elected", doubts: ["writes"] } });
-  });
+  sampleEach(["0x100000006", "0x100000009"])(
+    "is uncertain if a follower is at %s and the leader is not",
+    async (zxid) => {
+      const result = await status({ ...healthy, zk2: createRecordedServer("follower", withZxid(zxid)) });
+      expect(result).toMatchObject({ code: 0, next: { outcome: "elected", doubts: ["writes"] } });
+    },
+  );
 
   test("is uncertain if the leader's zxid changes between two responses", async () => {
     let calls = 0;

@@ -115,14 +115,14 @@ sampleEach<[Hosts, string, string]>([
   expect((await status(hosts, line.split(" "), files)).text).toContain(text);
 });
 
-test.each([
+sampleEach([
   ["server.2", [2]],
   ["1-2", [1, 2]],
 ])("--without reads %s as other options do", async (servers, sids) => {
   expect(await status(three, ["zk1,zk2,zk3", "--without", servers])).toMatchObject({ without: { sids } });
 });
 
-test.each([
+sampleEach([
   ["--without s3", "--without: expected a sid, or one of the addresses"],
   ["--without 9", "--without: no server 9"],
   ["--without zk9", "--without: expected a sid, or one of the addresses"],
@@ -214,7 +214,7 @@ describe("--wait", () => {
     expect(await wait([oneDown, three], "--wait 20 --without 2")).toMatchObject({ code: 0, nowMs: 1000 });
   });
 
-  test.each<[string, Hosts, string, string, number]>([
+  sampleEach<[string, Hosts, string, string, number]>([
     ["the whitelist hides the sids", onlySrvr, "zk1,zk2,zk3", "--without zk2", 4],
     [
       "the whitelist hides the sids, and a server is down",

@@ -14,6 +14,7 @@ import {
   refusedEntry,
 } from "../../real-ensembles/diagnose/support/log-builder.ts";
 import { diagnoseTexts } from "../../real-ensembles/diagnose/support/rule-tester.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 function diagnoseLogs(logs: Readonly<Record<number, readonly LogEntry[]>>) {
   const texts = Object.entries(logs).map(([sid, entries]) => [`zk${sid}.log`, logOf(Number(sid), ...entries)]);
@@ -60,7 +61,7 @@ test("a server without a log is not down if another peer heard from it later", a
   expect(heard).toMatchObject({ service: { following: [1, 2] }, findings: [] });
 });
 
-test.each([
+sampleEach([
   ["javax.net.ssl.SSLHandshakeException: Remote host terminated the handshake", []],
   ["java.net.SocketException: Broken pipe", []],
   ["java.net.ConnectException: Connection refused", [2]],
@@ -97,7 +98,7 @@ describe("if some logs were copied earlier", () => {
     expect((await diagnoseLogs({ 1: left, 2: follower(2), 3: leader })).service.isSeen).toBe(false);
   });
 
-  test("the followers of a leader that was cut off are not safe to stop", async () => {
+  slowTest("the followers of a leader that was cut off are not safe to stop", async () => {
     const folder = "fixtures/incidents/2005-partition-leader";
     const read = (file: string) => gunzipSync(readFileSync(join(folder, file))).toString();
     const untilServing = (sid: number) => read(`zk${sid}/zookeeper.log.gz`).replace(/(?<=- broadcast\n).*/s, "");

@@ -1,8 +1,8 @@
 /** Logs of Apache's releases, fetched long after the last election. Only thread names show who wrote them. */
 
 import { readFileSync } from "node:fs";
-import { describe, expect, test } from "vitest";
-import { sampleEach } from "../../support/tiers.ts";
+import { describe, expect } from "vitest";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 import { ask } from "./same-answer/answers.ts";
 import { type Log, readRecording } from "./same-answer/inputs.ts";
 
@@ -45,7 +45,7 @@ describe.each([
   });
 });
 
-test("the late logs of a partition name no leader, because only the server that is cut off logs on", async () => {
+slowTest("the late logs of a partition name no leader, because only the server that is cut off logs on", async () => {
   const { summary } = await ask({ logs: readLateLogs("fixtures/incidents/4002-partition-leader"), others: {} });
   expect(summary.leader).toBeNull();
   expect(summary.exitCode).not.toBe(0);

@@ -1,6 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../support/tiers.ts";
 import { recipes } from "./recipes.ts";
 
 // The README quotes lines of the recordings, so that people can check findings. These tests check the quotations.
@@ -18,7 +19,7 @@ const named = [...readme.matchAll(/^### ([\w-]+)\n((?:(?!#).*\n)+)/gm)].map(([, 
 }));
 
 describe.each(named)("$folder", ({ folder, lines }) => {
-  test.each(lines)("$file:$number has the quoted text", ({ file, number, text }) => {
+  sampleEach(lines)("$file:$number has the quoted text", ({ file, number, text }) => {
     expect(readFileSync(join(recordings, folder, file), "utf8").split("\n")[number - 1]).toContain(text);
   });
 

@@ -7,7 +7,7 @@ import { type ExerciseId, getExercise, scenarioAfter } from "../../../src/teachi
 import { judge, type Verdict } from "../../../src/teaching/learn/exercises/judge.ts";
 import { simulateScenario } from "../../../src/teaching/quiz/generate.ts";
 import { exerciseMessagesOf, verdictMessagesOf } from "../../../src/teaching/translations.ts";
-import { slowTest } from "../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../support/tiers.ts";
 
 function attempt(id: ExerciseId, steps: readonly StepFlag[]): Verdict {
   const exercise = getExercise(id);
@@ -89,7 +89,7 @@ describe.each(Object.keys(obviousAttempts) as ExerciseId[])("the exercise after 
   });
 });
 
-test.each<[ExerciseId, string, string]>([
+sampleEach<[ExerciseId, string, string]>([
   ["noMajority", "fail 2,3,4", "Solved!"],
   ["noMajority", "fail 1,2,3,4", "You have only 3 steps."],
   ["noMajority", "fail 5", "S5 must keep running."],

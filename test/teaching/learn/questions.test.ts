@@ -105,7 +105,7 @@ describe.each(["en", "zh-CN"])("in %s, the right answer", (language) => {
   });
 });
 
-test("in the first question of lesson 5, a majority has entered the newest epoch", async () => {
+slowTest("in the first question of lesson 5, a majority has entered the newest epoch", async () => {
   const [, votes = ""] = /Question 1.*?round 1([^\n]*)/s.exec(await readHandout(5)) ?? [];
   expect(votes.match(/e\d/g)).toEqual(["e2", "e2", "e1"]);
 });

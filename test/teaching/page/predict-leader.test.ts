@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Scene } from "../../../src/core/render/animation.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample, sampleEach } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { runOnPage, traceOf } from "./engine.ts";
 import { readPageData } from "./page-data.ts";
 import { randomLesson } from "./random-lesson.ts";
@@ -48,7 +48,7 @@ test("a zxid such as 1:0 is shown before any vote uses it, and explained only in
 
 const pageOf = async (line: string) => JSON.stringify(readPageData((await run(`${line} -f html`.split(" "))).out));
 
-test("the page of simulate shows that zxid before the first change", async () => {
+slowTest("the page of simulate shows that zxid before the first change", async () => {
   expect(await pageOf("simulate --servers 3 --start 1+2+3 --fail 1 --restart 1")).toContain('"zxid":"1:0"');
 });
 

@@ -10,7 +10,7 @@ import {
   parseChanges,
 } from "../../../src/teaching/page/changes.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample, slowTest } from "../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
 import { type JsonLine, runOnPage, traceOf, zooKeeperScenarios } from "./engine.ts";
 
 const stepsOf = (scenario: string | object, changes: string) =>
@@ -81,7 +81,7 @@ test("a change during a wait step shortens the wait", () => {
   expect(traceOf(changed).flatMap(({ type, t }) => (type === "step" ? [t] : []))).toEqual([0, 30]);
 });
 
-test.each([
+sampleEach([
   "resume-2@1",
   "fail-9@1",
   "fail@1",

@@ -93,7 +93,7 @@ const options = {
   title: undefined,
 };
 
-test("a run that cannot be changed does not explain a zxid that its labels hide", async () => {
+slowTest("a run that cannot be changed does not explain a zxid that its labels hide", async () => {
   const lines = await simulateScenario({ servers: 3, steps: [{ start: [1, 2] }, { start: [3] }] });
   const lastScene = (isChangeable: boolean) =>
     buildElectionAnimation(viewOfLines(lines), { ...options, isChangeable }).scenes.at(-1);

@@ -47,7 +47,7 @@ test("the old leader's writes arrive, are left out by the new leader, and are de
   expect(scenes[deletion]?.flights).toMatchObject([{ from: 4, to: 2, text: "TRUNC" }]);
 });
 
-test("a follower gets a write before it is committed, and the user can fail the leader in between", () => {
+slowTest("a follower gets a write before it is committed, and the user can fail the leader in between", () => {
   const scenario = { servers: 3, leader: 3, steps: [{ write: 1 }] };
   const scenes = scenesOf(scenario);
   expect(storyOf(scenes, 1)).toEqual([
@@ -89,7 +89,7 @@ test("a long log shows its last writes, and counts the others", () => {
   expect([last?.strips?.rows[0]?.earlier, stripOf(last, 1)]).toEqual([3, "4 5 6 7 8 9 10"]);
 });
 
-test("there are no strips if the data is the same throughout, or the servers are too many", () => {
+slowTest("there are no strips if the data is the same throughout, or the servers are too many", () => {
   const large = scenesOf({ servers: 10, leader: 3, steps: [{ fail: [1] }, { write: 1 }, { restart: [1] }] });
   expect([...scenesOf("five-server-cold-start"), ...large].filter(({ strips }) => strips)).toEqual([]);
   expect(large.map(({ caption }) => caption).join(" ")).toContain("S1 lacked the write with zxid 1");

@@ -190,7 +190,7 @@ sampleEach([
   expect(await print(`quiz ${flags} --json`)).toContain(sentence);
 });
 
-test("the legend names the groups, and the key counts no plain votes for them", async () => {
+slowTest("the legend names the groups, and the key counts no plain votes for them", async () => {
   const servers = [1, 1, 1, 2, 2, 2].map((group, at) => ({ sid: at + 1, group }));
   const files = { "groups.json": JSON.stringify({ servers, leader: 6, steps: [{ fail: [5, 6] }] }) };
   const { out } = await run(["quiz", "groups.json", "-f", "markdown"], { files });

@@ -15,7 +15,7 @@ import { sampleEach } from "../../support/tiers.ts";
 const files = { "demo.yaml": "servers: 3\n", "folder/": "", "late-joiner/": "" };
 const load = (name: string) => loadCluster(name, {}, createContext(files));
 
-test.each([
+sampleEach([
   ["demo", /did you mean demo.yaml\?$/],
   ["demo.yml", /did you mean demo.yaml\?$/],
   [" @demo.yaml", /did you mean demo.yaml\?$/],

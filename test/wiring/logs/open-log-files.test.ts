@@ -5,6 +5,7 @@ import { tarOf } from "../../real-ensembles/archives/build-archive.ts";
 import { cfg, logOf } from "../../real-ensembles/diagnose/support/log-builder.ts";
 import { inFolder, serverLog, sharedLog, threeLogs, zooCfg } from "../../real-ensembles/inputs.ts";
 import { createContext, type Files, refusalOf, type Setup } from "../../support/machine.ts";
+import { sampleEach } from "../../support/tiers.ts";
 
 async function open(args: string, files: Files, { config, ...setup }: Setup & { config?: string } = {}) {
   const context = createContext(files, setup);
@@ -20,7 +21,7 @@ const used = (file: string) => ({ kind: "config-used", file });
 const inferred = { kind: "members-inferred", sids: [1, 2, 3] };
 
 describe("the members", () => {
-  test.each<[string, string, Files, number, object[]]>([
+  sampleEach<[string, string, Files, number, object[]]>([
     ["the logs", ".", { "zoo_sample.cfg": four, "web.cfg": "port=80" }, 3, [inferred]],
     ["the folder's configuration with a list", ".", { "a.cfg": cfg([]), "zoo.cfg": four }, 4, [used("./zoo.cfg")]],
     ["equal lists in any order", ".", { "a.cfg": cfg([1, 2, 3, 4]), "b.cfg": four }, 4, [used("./a.cfg")]],

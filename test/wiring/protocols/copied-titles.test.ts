@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { builtin, readScenario } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -25,13 +25,13 @@ slowTest("a copy of any built-in scenario keeps its title until it is edited", a
 const yaml = await copyOf("five-server-restart", "yaml");
 const edited = yaml.replace("fail: [3, 5]", "fail: [3]");
 
-test("an edited copy gets its headline from the run", async () => {
+slowTest("an edited copy gets its headline from the run", async () => {
   expect(await headlineOf(edited)).toBe("Leader S3 fails: S2 becomes the leader.");
   expect(await headlineOf(edited.replace(/^title:\n {2}en:(.*)\n.*\n.*/, "title:$1"))).not.toContain("S5");
   expect(await headlineOf(yaml, "--seed", "2")).toContain("together with S5");
 });
 
-test("a title that the user wrote stays, without the stale translations", async () => {
+slowTest("a title that the user wrote stays, without the stale translations", async () => {
   const own = edited.replace(/en: .*/, "en: Mine");
   expect(await headlineOf(own)).toMatch(/^Mine: /);
   expect(await headlineOf(own, "--lang", "zh-CN")).toMatch(/^Mine/);

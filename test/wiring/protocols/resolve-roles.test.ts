@@ -274,7 +274,7 @@ describe("a role in the library", () => {
     expect(() => simulate({ ...scenario, protocol: "raft" })).toThrow(RangeError);
   });
 
-  test("run asks the protocol from its options", async () => {
+  slowTest("run asks the protocol from its options", async () => {
     const { header } = await runScenario(scenario, { protocol: "kafka-controller" });
     expect(header.cluster.steps.at(-1)).toEqual({ fail: [1] });
   });

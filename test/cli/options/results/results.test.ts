@@ -2,7 +2,7 @@ import { readFileSync } from "node:fs";
 import { expect, test } from "vitest";
 import { commands } from "../../../../src/cli/main.ts";
 import { listDocumentedOptions } from "../../../support/manual.ts";
-import { sample, sampleEach } from "../../../support/tiers.ts";
+import { sample } from "../../../support/tiers.ts";
 import { readValue } from "./read-values.ts";
 import { runLine } from "./run-line.ts";
 
@@ -47,7 +47,7 @@ const casesOfEachCommand = [...Object.keys(commands), undefined].flatMap((comman
   return sample(own, 12);
 });
 
-sampleEach(casesOfEachCommand.map(({ line, expected }) => [line, expected] as const))("%s", async (line, expected) => {
+test.each(casesOfEachCommand.map(({ line, expected }) => [line, expected] as const))("%s", async (line, expected) => {
   const run = await runLine(line);
   const mayPrintNothing = run.code === 2 || line.includes("--counterexample");
   if (!mayPrintNothing) expect(run.text.trim()).not.toBe("");

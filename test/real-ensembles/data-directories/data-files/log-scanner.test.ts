@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { adler32 } from "../../../../src/real-ensembles/data-directories/data-files/adler32.ts";
 import {
   defaultMaxRecordBytes,
@@ -16,7 +16,7 @@ const zeros = new Uint8Array(99);
 const letters = utf8("ABBA");
 const withBody = (body: Uint8Array, length: number) => concat(int64(adler32(body)), int32(length), body, utf8("B"));
 
-test.each([
+sampleEach([
   ["nothing", [], "whole", false],
   ["padding", [zeros], "whole", false],
   ["less padding than a checksum", [zeros.subarray(0, 5)], "whole", false],
@@ -47,7 +47,7 @@ sampleEach([
   expect(new LogScanner(() => {}).push(concat(log, rest))).toBe(readsOn);
 });
 
-test.each([
+sampleEach([
   [maxZeroedBytes - 100, true],
   [maxZeroedBytes + 100, false],
 ])("data after %i zeros is noticed: %s", (count, isNoticed) => {

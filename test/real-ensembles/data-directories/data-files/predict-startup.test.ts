@@ -87,7 +87,7 @@ describe("compared with real servers", () => {
 });
 
 describe("snapshots", () => {
-  test.each([
+  sampleEach([
     ["single-servers/kill9-2", "snapshot.10000006e", "snapshot.10000005d", 0x1_0000_0081n],
     ["single-servers/kill9-gz", "snapshot.10000018e.gz", "snapshot.10000016c.gz", 0x1_0000_019en],
     ["single-servers/kill9-snappy", "snapshot.10000018e.snappy", "snapshot.10000015b.snappy", 0x1_0000_019en],

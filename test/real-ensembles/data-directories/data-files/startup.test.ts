@@ -12,6 +12,7 @@ import {
   diskMessagesOf,
 } from "../../../../src/real-ensembles/data-directories/notes.ts";
 import { z } from "../../../core/trace/zab-events.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { disk, five, unreadable, withHole } from "../disks.ts";
 import { openEnsemble } from "../open-ensemble.ts";
 
@@ -26,7 +27,7 @@ async function listNotes(startup: Startup | undefined, language: Language = "en"
 
 const remark = (kind: RemarkKind, file: string) => ({ kind, file });
 
-test.each<[string[], string[], Startup | undefined]>([
+sampleEach<[string[], string[], Startup | undefined]>([
   [["is damaged in the middle"], ["中间部分已损坏"], disk("", { remark: "unread-records" })],
   [["The data of S1 was not given"], ["没有给出 S1 的"], undefined],
   [["S1 cannot start: log is damaged. "], ["log 已损坏。"], unreadable],

@@ -68,7 +68,7 @@ test.each<[string, File[], string]>([
   expect(findLastWrite(await readFiles(files))).toBe(z(last));
 });
 
-test.each([
+sampleEach([
   ["1:4", "1:9", "1:4-1:9"],
   ["1:9", "1:4", "1:4-1:9"],
   ["1:9", "1:3", "1:1-1:9"],
@@ -126,7 +126,7 @@ test("every write of a disk that loads may have been answered, and may have chan
   expect(describeLoaded({ kind: "abstains" })).toMatchObject({ runs: [], hasUnreadEnd: false });
 });
 
-test("records of the highest allowed length are read, also across the end of the buffer", async () => {
+slowTest("records of the highest allowed length are read, also across the end of the buffer", async () => {
   const long = ["1:2", "1:3"].map((zxid) => recordOf(z(zxid), 2 * 0xf_ffff - 32));
   const { runs } = await readFiles([logFile("1:1", ...long, recordOf(z("1:4"), 0))]);
   expect(logText(runs)).toBe("1:1-1:4");

@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
-import { sample, sampleEach } from "../../../support/tiers.ts";
+import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
 import { followerEntries, leaderEntries, looking } from "../support/case-inputs.ts";
 import {
   badChecksum,
@@ -218,18 +218,18 @@ sampleEach([5, 9])("no source is named while a voter that logged %i writes is st
   );
 });
 
-test.each([
-  "en",
-  "zh-CN",
-] as const)("a rebuild prints the epoch and the folders of the input, in %s", async (language) => {
-  const files = { ...disks(badEpoch, badEpoch, [5]), "zoo.cfg": cfg([1, 2, 3], "dataDir=/srv/zk") };
-  const fix = await printFirstFix({ ...files, "zk2/version-2/acceptedEpoch": "41" }, language);
-  expect(fix).toMatch(/dataDir=\/srv\/zk\b.* 42[,，]/s);
-  const unreadable = await printFirstFix({ ...files, "zk2/version-2/acceptedEpoch": "x" }, language);
-  expect(unreadable).toMatch(/currentEpoch (?:in the new folder\.|两个文件。)$/m);
-});
+sampleEach(["en", "zh-CN"] as const)(
+  "a rebuild prints the epoch and the folders of the input, in %s",
+  async (language) => {
+    const files = { ...disks(badEpoch, badEpoch, [5]), "zoo.cfg": cfg([1, 2, 3], "dataDir=/srv/zk") };
+    const fix = await printFirstFix({ ...files, "zk2/version-2/acceptedEpoch": "41" }, language);
+    expect(fix).toMatch(/dataDir=\/srv\/zk\b.* 42[,，]/s);
+    const unreadable = await printFirstFix({ ...files, "zk2/version-2/acceptedEpoch": "x" }, language);
+    expect(unreadable).toMatch(/currentEpoch (?:in the new folder\.|两个文件。)$/m);
+  },
+);
 
-test.each([
+sampleEach([
   ["en", /\n\d\. Make the user that runs ZooKeeper the owner of dataLogDir/],
   ["zh-CN", /\n\d\. .*dataLogDir.*chown/],
 ] as const)("a second rebuild keeps its steps if one of them is its own, in %s", async (language, ownStep) => {
@@ -265,18 +265,21 @@ describe("if no data directory starts", () => {
     }
   });
 
-  test.each([
+  sampleEach([
     ["en", "1", /S1, S2 and S3 can be read up to zxid 0x300000004.*Write 1003 into both/s],
     ["en", "", /Write 1003 into both/],
     ["zh-CN", "1", /可以读到 zxid 0x300000004.*把 1003 写入/s],
-  ] as const)("the new epoch is above that of the data, in %s, if the epoch files have %j", async (language, text, fix) => {
-    // The name of this log has epoch 1.
-    const disk = [[...writesOf(1, 2), ...writesOf(3, 4)]] as const;
-    const epochs = [1, 2, 3].flatMap((sid) =>
-      ["accepted", "current"].map((one) => [`zk${sid}/version-2/${one}Epoch`, text]),
-    );
-    expect(await printFirstFix({ ...disks(disk, disk, disk), ...Object.fromEntries(epochs) }, language)).toMatch(fix);
-  });
+  ] as const)(
+    "the new epoch is above that of the data, in %s, if the epoch files have %j",
+    async (language, text, fix) => {
+      // The name of this log has epoch 1.
+      const disk = [[...writesOf(1, 2), ...writesOf(3, 4)]] as const;
+      const epochs = [1, 2, 3].flatMap((sid) =>
+        ["accepted", "current"].map((one) => [`zk${sid}/version-2/${one}Epoch`, text]),
+      );
+      expect(await printFirstFix({ ...disks(disk, disk, disk), ...Object.fromEntries(epochs) }, language)).toMatch(fix);
+    },
+  );
 });
 
 test("a disk without a write is not among the copies to choose from", async () => {
@@ -316,7 +319,7 @@ describe("the source of a restore", () => {
     expect(await printFirstFix(files, language)).toMatch(step);
   });
 
-  test.each([
+  sampleEach([
     ["en", /Those files count as a copy from before the loss.*A snapshot\.\* file from after the loss can hide/s],
     ["zh-CN", /这些旧文件也算丢失之前的副本.*丢失之后生成的 snapshot/s],
   ] as const)("is an overwritten server only without its new files, in %s", async (language, text) => {
@@ -388,16 +391,19 @@ test("of two overwritten servers, only the one that had more writes is the sourc
   ]);
 });
 
-test.each([
+sampleEach([
   ["en", /0x100000005, and may lack .* an earlier epoch\. Check that no snapshot\.\* file has a hex/],
   ["zh-CN", /0x100000005 为止，但可能缺少更早的 epoch .*再确认所有 snapshot\.\* 文件的十六进制后缀都不大于/],
-] as const)("the check before a rebuild covers writes in a snapshot or an earlier epoch, in %s", async (language, check) => {
-  const files = disks([5, "epoch"], emptied, [5]);
-  const snapshot = { "zk1/version-2/snapshot.100000009": files["zk1/version-2/snapshot.0"] ?? "" };
-  expect(await printFirstFix({ ...files, ...snapshot }, language)).toMatch(check);
-});
+] as const)(
+  "the check before a rebuild covers writes in a snapshot or an earlier epoch, in %s",
+  async (language, check) => {
+    const files = disks([5, "epoch"], emptied, [5]);
+    const snapshot = { "zk1/version-2/snapshot.100000009": files["zk1/version-2/snapshot.0"] ?? "" };
+    expect(await printFirstFix({ ...files, ...snapshot }, language)).toMatch(check);
+  },
+);
 
-test("a damaged disk with one more write is replaced after the others have gone on without it", async () => {
+slowTest("a damaged disk with one more write is replaced after the others have gone on without it", async () => {
   const stopped = disks([6, "epoch"], [5], [5]);
   expect(await printFirstFix(stopped, "en")).toMatch(/If the other servers have all .* elect a leader without S1/);
   expect(await printFirstFix(stopped, "zh-CN")).toMatch(/如果你需要的数据其余服务器都有，先让它们不依靠 S1 选出/);

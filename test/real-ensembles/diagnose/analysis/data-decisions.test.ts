@@ -220,7 +220,7 @@ describe("a server without a known id", () => {
   const leads = withoutId(logOf(3, [0, "LEADING"]));
   const follows = withoutId(logOf(1, [0, "FOLLOWING"]));
 
-  test.each<[string, Files, object]>([
+  sampleEach<[string, Files, object]>([
     ["leads", { "a.log": leads }, compare("leads")],
     ["follows", { "a.log": follows }, replace],
     ["has led, and has exited", { "a.log": leads + withoutId(logOf(3, [1, "Exiting JVM with code 1"])) }, replace],
@@ -236,7 +236,7 @@ describe("a znode count of 24, where 25 is usual", () => {
   const odd = answer("ant", "follower", 24);
   const leader = answer("bee", "leader", 25);
 
-  test.each<[string, string[], object]>([
+  sampleEach<[string, string[], object]>([
     ["both other voters agree", [odd, leader, answer("cat", "follower", 25)], replace],
     ["the leader was asked twice", [odd, leader, leader], compare("unproven")],
     ["only an observer agrees with the leader", [odd, leader, answer("cat", "observer", 25)], compare("unproven")],
@@ -413,7 +413,7 @@ describe("the copies to choose from after a loss at 10:00:20", () => {
   });
   const observer = { "zoo.cfg": cfg([1, 2, 3], "server.4=zk4:2888:3888:observer") };
 
-  test.each<[string, Files, Sketch[], number[] | undefined]>([
+  sampleEach<[string, Files, Sketch[], number[] | undefined]>([
     ["the holder and the stopped voters", five, [], [3, 4, 5]],
     ["a voter that served only before the loss", { ...five, ...servesAt(4, 5) }, [], [3, 4, 5]],
     ["not a voter that has served since", { ...five, ...servesAt(4, 30) }, [], [3, 5]],

@@ -59,7 +59,7 @@ describe("a stop", () => {
     expect(text).not.toContain(restUnknown);
   });
 
-  test.each([
+  sampleEach([
     [30, "stopped"],
     [300, null],
   ])("with a start of %i s gives the cause %s", async (seconds, cause) => {
@@ -137,7 +137,7 @@ describe("a link that works again", () => {
     expect(text).not.toContain(restUnknown);
   });
 
-  test("is told once if the votes were missing too", async () => {
+  slowTest("is told once if the votes were missing too", async () => {
     const { findings } = await diagnoseFiles(readLogs("fixtures/incidents/2012-blocked-election-port"));
     expect(findings).toMatchObject([{ kind: "unreachable", past: true }]);
   });

@@ -196,7 +196,7 @@ describe("a replacement that no disk has shown to be safe", () => {
     expect(await findAdvised(ensemble.toFiles([1]))).toMatchObject({ kind: "data-hole", disksUnchecked: true });
   });
 
-  test("needs no such warning once the disks are given", async () => {
+  slowTest("needs no such warning once the disks are given", async () => {
     expect(fixOf(await findAdvised({ ...log, ...damaged().toFiles() }))).toMatch(/^Replace the data of S1/);
   });
 });

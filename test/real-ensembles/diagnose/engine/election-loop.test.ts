@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { slowTest } from "../../../support/tiers.ts";
 import { threeServers } from "../support/case-inputs.ts";
 import { problems } from "../support/ending-cases.ts";
 import { leads, looks } from "../support/ensemble-logs.ts";
@@ -18,7 +19,7 @@ test("a loop of elections is one problem", async () => {
   expect(await listProblems(loopAfter())).toEqual(["error repeated-elections"]);
 });
 
-test("a very short tickTime explains the loop", async () => {
+slowTest("a very short tickTime explains the loop", async () => {
   const files = { ...loopAfter(), "zoo.cfg": threeServers.replace("tickTime=2000", "tickTime=2") };
   expect(await listProblems(files)).toEqual([expect.stringContaining("short-ticks")]);
 });

@@ -68,7 +68,7 @@ describe("a declared ending", () => {
     expect(await stateOf(kind, ensembleOf({ 1: repaired, 2: linesOf(kind, 2) }))).toMatch(/^error/);
   });
 
-  test.each<[string, string, LogEntry[]]>([
+  sampleEach<[string, string, LogEntry[]]>([
     ["both servers stay up", "past note", [works(1000)]],
     ["one of them does not serve", "error", looks(200, 2)],
   ])("leaves a loop of restarts, if %s, as: %s", async (_, state, later) => {
@@ -116,7 +116,7 @@ describe("a declared ending", () => {
     expect(await stateOf("myid-not-number", files)).toBe("error");
   });
 
-  test.each<[string, string, LogEntry[]]>([
+  sampleEach<[string, string, LogEntry[]]>([
     ["shows no state", "past note", [slowWrite(101)]],
     ["only looks", "warning", looks(101, 2)],
   ])("service of S1, while S2 %s, leaves their malformed votes as: %s", async (_, state, later) => {
@@ -197,7 +197,7 @@ describe("long service", () => {
     expect(await stateOf(kind, until(2 * day))).toBe(later);
   });
 
-  test.each<[Kind, string]>([
+  sampleEach<[Kind, string]>([
     ["leader-silent", "past note"],
     ["bad-greeting", "warning"],
     ["open-files", "error"],

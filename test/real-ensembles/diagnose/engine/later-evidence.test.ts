@@ -29,7 +29,7 @@ describe.each([
 ])("the restarts of %s", (_, runs) => {
   const loop = (from: number, count: number) => Array.from({ length: count }, (_, at) => runs(from + 90 * at)).flat();
 
-  test("are over after a start hours later", async () => {
+  slowTest("are over after a start hours later", async () => {
     expect(await statesOf("stopped-outside", logged(...loop(0, 8)))).toEqual(["error"]);
     expect(await statesOf("stopped-outside", logged(...loop(0, 8), ...runs(5 * hours)))).toEqual(["past"]);
   });
@@ -62,7 +62,7 @@ describe("a wrong peerType", () => {
     "Peer type from servers list (PARTICIPANT) doesn't match peerType (OBSERVER). Defaulting to servers list.",
   ];
 
-  test("is not ended by its own slow start", async () => {
+  slowTest("is not ended by its own slow start", async () => {
     expect(await statesOf("observer-votes", logged(warns, ...joins(40)))).toEqual(["error"]);
     expect(await statesOf("observer-votes", logged(warns, ...joins(40), ...joins(200)))).toEqual(["past"]);
   });

@@ -1,5 +1,5 @@
-import { expect, test } from "vitest";
-import { sampleEach } from "../../../support/tiers.ts";
+import { expect } from "vitest";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { threeServers } from "../support/case-inputs.ts";
 import { startsWith } from "../support/ensemble-logs.ts";
 import { logOf } from "../support/log-builder.ts";
@@ -24,7 +24,7 @@ sampleEach([
   expect(findings.filter(({ kind }) => kind === "data-lost").map(({ past }) => past)).toEqual([true]);
 });
 
-test("a start with the copy of S1 ends the loss, although S1 voted and has no log", async () => {
+slowTest("a start with the copy of S1 ends the loss, although S1 voted and has no log", async () => {
   const { findings } = await diagnoseFiles({
     "zoo.cfg": threeServers,
     "zk2.log": logOf(2, ...emptied(2), ...startsWith(20_000, 2, copy)),

@@ -101,7 +101,7 @@ test("a space after a port in a server line is reported, unless the version acce
   expect(await kindsOf({ "zoo.cfg": cfg([1, 2, 3]).replace("clientPort=2181", "clientPort=2181 ") })).toEqual([]);
 });
 
-test("a server id that is taken from the pod name is reported as not a number", async () => {
+slowTest("a server id that is taken from the pod name is reported as not a number", async () => {
   const set = (path: string) => `apiVersion: apps/v1
 kind: StatefulSet
 metadata: { name: coord }
@@ -171,14 +171,14 @@ function buildHostFiles(...lists: readonly (readonly [ids: readonly number[], ow
   return Object.fromEntries(all) as Record<string, string>;
 }
 
-test("duplicate ids in the server lines explain the duplicate myid files", async () => {
+slowTest("duplicate ids in the server lines explain the duplicate myid files", async () => {
   expect(await kindsOf(buildHostFiles([[1, 1, 1], 1], [[1, 1, 1], 1], [[1, 1, 1], 1]))).toEqual(["id-twice"]);
   expect(await kindsOf(buildHostFiles([[1, 2, 2], 1], [[1, 2, 2], 2], [[1, 2, 2], 2]))).toEqual(["id-twice"]);
   // Here the server lines are right, and only the myid files are wrong.
   expect(await kindsOf(buildHostFiles([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 3], 2]))).toEqual(["duplicate-sid"]);
 });
 
-test("a server with a different id in one file is one finding", async () => {
+slowTest("a server with a different id in one file is one finding", async () => {
   const moved = buildHostFiles([[1, 2, 3], 1], [[1, 2, 3], 2], [[1, 2, 4], 4]);
   expect(await kindsOf(moved)).toEqual(["members-differ"]);
   expect(await diagnosisOf(moved)).toMatch(
@@ -246,7 +246,7 @@ Events:
   expect(await kindsOf({ "pod.txt": pending("zk-2"), "zk1.log": log })).toContain("unresolved");
 });
 
-test("a refusal at the address that the server listens on points to a proxy in front of it", async () => {
+slowTest("a refusal at the address that the server listens on points to a proxy in front of it", async () => {
   const bound = (id: number): LogEntry => [0, `My election bind port: zoo${id}/10.0.3.${id}:3888`];
   const call = (at: number, id: number): LogEntry => [
     at,
@@ -315,7 +315,7 @@ data-zk-1   Pending                                      gp3            41m
   expect(code).toBe(2);
 });
 
-test("several ids that are not in the list are one finding", async () => {
+slowTest("several ids that are not in the list are one finding", async () => {
   const ends = (id: number) =>
     logOf(
       10 * id,

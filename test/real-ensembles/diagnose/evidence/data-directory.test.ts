@@ -103,7 +103,7 @@ test("a server log named log.1 is not treated as a transaction log", async () =>
   expect(JSON.parse(out)).toMatchObject({ looked: { logs: 1, dataFiles: 0 } });
 });
 
-test("a directory listing shows which transaction log is empty", async () => {
+slowTest("a directory listing shows which transaction log is empty", async () => {
   const row = (size: number, name: string) => `-rw-r--r-- 1 zk zk ${size} Sep  3 03:02 ${name}\n`;
   const list = `$ ls -l /data/version-2\n${row(67108880, "log.1")}${row(0, "log.50000001")}${row(99, "snapshot.5000000")}`;
   const line = "2026-11-22 09:42:08,070 [myid:1] - ERROR [main:QuorumPeer@1] - Unable to load database on disk\n";

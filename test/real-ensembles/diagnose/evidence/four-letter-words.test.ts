@@ -88,7 +88,7 @@ describe("only a server's last status counts", () => {
   });
 });
 
-test("a second leader on an unnamed host is called an unnamed server", async () => {
+slowTest("a second leader on an unnamed host is called an unnamed server", async () => {
   const leads = (host: string, zxid: string) =>
     `[root@${host} ~]# echo srvr | nc localhost 2181\nZxid: ${zxid}\nMode: leader\n`;
   const files = { "paste.txt": leads("zk1", "0x100000001") + leads("localhost", "0x200000001") };
@@ -315,7 +315,7 @@ describe("status output next to a log that does not show the leader", () => {
     return { code, service, kinds: findings.map(({ kind }) => kind) };
   };
 
-  test.each([
+  sampleEach([
     ["zk", { leader: 3, following: [1, 2] }],
     // These host names contain no server id.
     ["db-", { leader: null }],
@@ -326,7 +326,7 @@ describe("status output next to a log that does not show the leader", () => {
       expect(await reportOf(text)).toMatchObject({ code: 0, service: { isSeen: true, ...service }, kinds: ["answer"] });
   });
 
-  test("resolves what a single log leaves open", async () => {
+  slowTest("resolves what a single log leaves open", async () => {
     const leads: LogEntry[] = [
       [1, "LEADING"],
       [2, "Have quorum of supporters, sids: [ 2,3 ]; starting up and setting last processed zxid: 0x100000000"],
@@ -370,7 +370,7 @@ slowTest("another server's status shows that a LOOKING server is left out", asyn
   expect(await outputOf("[root@zk3 ~]# zkServer.sh status\nMode: follower\n")).not.toMatch(/^left-out/);
 });
 
-test("members that do not respond and the missing quorum are one finding", async () => {
+slowTest("members that do not respond and the missing quorum are one finding", async () => {
   const ask = (host: string, said: string) => `[a@zk1 ~]$ echo stat | nc ${host} 2181\n${said}\n`;
   const shut = "This ZooKeeper instance is not currently serving requests";
   const answers = (...said: string[]) => said.map((one, at) => ask(`zk${at + 1}`, one)).join("");
@@ -449,7 +449,7 @@ describe("responses from several servers", () => {
   const srvr = (mode: string, nodes = 7) =>
     `Zookeeper version: 3.8.4\nZxid: 0x500000002\nMode: ${mode}\nNode count: ${nodes}\n`;
 
-  test.each([
+  sampleEach([
     [
       "in a loop",
       `$ for i in 1 2 3; do echo "== zk$i"; echo srvr | nc 10.0.0.$i 2181; done\n== zk1\n${srvr("leader")}== zk2\n== zk3\n${srvr("follower")}$ `,

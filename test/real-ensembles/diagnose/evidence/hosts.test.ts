@@ -77,7 +77,7 @@ describe("firewalls", () => {
     expect((await summariseFindings(text)).join()).not.toContain("firewalled");
   });
 
-  test.each([
+  sampleEach([
     [
       "a port range includes the quorum and election ports",
       `${promptLine("zk2", "firewall-cmd --list-ports")}2181/tcp 2888-3888/tcp\n`,
@@ -112,7 +112,7 @@ describe("firewalls", () => {
     expect(await summariseFindings(promptLine("zk2", "iptables -S") + rules)).toEqual(expected);
   });
 
-  test.each([
+  sampleEach([
     ["NEW,ESTABLISHED", ["exit 4"]],
     ["NEW,RELATED,ESTABLISHED", ["exit 4"]],
     ["ESTABLISHED,NEW", ["exit 4"]],
@@ -195,7 +195,7 @@ describe("ports", () => {
     expect(await summariseFindings(text)).toEqual(["error not-listening [1]  2181 :1", "exit 1"]);
   });
 
-  test.each([
+  sampleEach([
     ["netstat -ant | grep ':2181 .*ESTABLISHED' | awk '{print $5}' | sort | uniq -c", "   12 10.0.0.7\n"],
     ["netstat -an | grep 2181 | grep -c TIME_WAIT", "4\n"],
     ["ss -tn | grep 2181", "ESTAB 0 0 10.0.0.1:2181 10.0.0.7:41200\n"],
@@ -275,7 +275,7 @@ describe("processes", () => {
   });
 });
 
-test("a host is reported if other hosts use an address that it does not have", async () => {
+slowTest("a host is reported if other hosts use an address that it does not have", async () => {
   const hosts = (address: string) => `${promptLine("zk1", "cat /etc/hosts")}10.0.0.1 zk1\n${address} zk2\n`;
   const own = `${promptLine("zk2", "ip addr")}    inet 127.0.0.1/8 scope host lo\n    inet 10.0.0.12/24 brd 10.0.0.255 scope global ens33\n`;
   expect(await summariseFindings(noRoute + hosts("10.0.0.2") + own)).toEqual([
@@ -288,14 +288,17 @@ test("a host is reported if other hosts use an address that it does not have", a
   expect((await summariseFindings(hosts("47.96.0.2") + own)).join()).not.toContain("other-address");
 });
 
-test.each([
+sampleEach([
   ["systemd without Type=forking", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start\n", true],
   ["systemd with Type=forking", "[Service]\nType=forking\nExecStart=/opt/zk/bin/zkServer.sh start\n", false],
   ["systemd with start-foreground", "[Service]\nExecStart=/opt/zk/bin/zkServer.sh start-foreground\n", false],
   ["Supervisor", "[program:zk]\ncommand=/opt/zk/bin/zkServer.sh start\nautorestart=true\n", true],
-])("a start command that returns immediately is reported unless the supervisor expects it: %s", async (_, text, isTold) => {
-  expect((await summariseFindings(text)).join().includes("unit-returns")).toBe(isTold);
-});
+])(
+  "a start command that returns immediately is reported unless the supervisor expects it: %s",
+  async (_, text, isTold) => {
+    expect((await summariseFindings(text)).join().includes("unit-returns")).toBe(isTold);
+  },
+);
 
 describe("other host output", () => {
   slowTest("a full disk is reported, but not a full CD, loop device or tmpfs", async () => {

@@ -2,6 +2,7 @@
 import { expect, test } from "vitest";
 import { readPodNames } from "../../../../src/real-ensembles/diagnose/evidence/pasted-text/container-names.ts";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { logOf, refusedEntry } from "../support/log-builder.ts";
 
 async function diagnosePodRows(rows: readonly string[], log = "") {
@@ -36,7 +37,7 @@ test("a crash-looping pod is reported even if its last row says Running", async 
   expect((await diagnosePodRows([...rows, ...replacementRows("zk-1", "2m")])).found).toEqual([]);
 });
 
-test("a rolling update that does not wait for the previous pod explains the missing leader", async () => {
+slowTest("a rolling update that does not wait for the previous pod explains the missing leader", async () => {
   const looking = logOf(
     1,
     [0, "LOOKING"],

@@ -1,5 +1,6 @@
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 import { follows, starts } from "../support/ensemble-logs.ts";
 import { type LogEntry, logOf } from "../support/log-builder.ts";
 import { diagnoseFiles } from "../support/test-rule.ts";
@@ -49,7 +50,7 @@ function apart(host: string, modes: Readonly<Record<string, string>>) {
   return { [`zookeeper-root-server-${host}.out`]: logOf(1, refused), "status.txt": statuses.join("") };
 }
 
-test.each([
+sampleEach([
   ["master", []],
   ["node1", [1]],
   ["node1.example.com", [1]],

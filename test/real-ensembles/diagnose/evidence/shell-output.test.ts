@@ -1,6 +1,7 @@
 /** Tests that errors from shells and other containers are attributed to the right program. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 async function findProblems(text: string) {
   const { code, out } = await run(["diagnose", "paste.txt", "--json"], { files: { "paste.txt": text } });
@@ -13,7 +14,7 @@ describe("a start command that started nothing", () => {
   const usage =
     "ops@zk1:~$ ./zkServer.sh\nZooKeeper JMX enabled by default\nUsage: ./zkServer.sh {start|stop|status}\n";
 
-  test.each([
+  sampleEach([
     ["usage", "zkServer.sh", usage],
     [
       "usage",

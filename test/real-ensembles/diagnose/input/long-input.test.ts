@@ -5,6 +5,7 @@ import { stripTrailingComment } from "../../../../src/real-ensembles/diagnose/pa
 import { maxRun, shortenLongRuns } from "../../../../src/real-ensembles/logs/long-words.ts";
 import { LineScanner } from "../../../../src/real-ensembles/logs/read/line-scanner.ts";
 import { toSearchableUtf8 } from "../../../../src/real-ensembles/logs/repair/convert-to-utf8.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
 async function* chunksOf(text: string) {
   yield Buffer.from(text);
@@ -44,9 +45,12 @@ test("a comment is found after a long run of spaces or digits", () => {
   expect(stripTrailingComment("/data1#2")).toBe("/data1#2");
 });
 
-test.each(["\n", "\r\n", "\r"])("only 30,000 lines that end with %j classify a file, and none is lost", async (end) => {
-  const text = end.repeat(400_000);
-  const { head, allBytes: rest } = await readFileHead(chunksOf(text));
-  expect(head.length).toBe(30_000 * end.length);
-  expect((await decodeAllText(rest)).length).toBe(text.length);
-});
+sampleEach(["\n", "\r\n", "\r"])(
+  "only 30,000 lines that end with %j classify a file, and none is lost",
+  async (end) => {
+    const text = end.repeat(400_000);
+    const { head, allBytes: rest } = await readFileHead(chunksOf(text));
+    expect(head.length).toBe(30_000 * end.length);
+    expect((await decodeAllText(rest)).length).toBe(text.length);
+  },
+);

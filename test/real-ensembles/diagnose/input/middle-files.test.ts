@@ -117,7 +117,7 @@ test.each(
   expect(report).toBe(await diagnose(toStreams(files), { format: "json" }));
 });
 
-test.each(["ERROR", "FATAL"])("a middle file keeps a line of level %s, and its exception", async (level) => {
+sampleEach(["ERROR", "FATAL"])("a middle file keeps a line of level %s, and its exception", async (level) => {
   const error = `${lineOf(13, "The moon is full", level)}java.io.IOException: too bright\n`;
   const files = rotate((text, day) => (day === 13 ? text + error + laterLines : text));
   const [kept] = await readDays(files, [13]);
@@ -146,7 +146,7 @@ slowTest("after a failed start and a day without clients, the next commit ends t
   expect(report).toContain("2026-11-15 23:00:00  S1 serves clients.");
 });
 
-test("a short middle file keeps its expired sessions at their lines, and drops other lines", async () => {
+slowTest("a short middle file keeps its expired sessions at their lines, and drops other lines", async () => {
   const expiry = lineOf(13, "Expiring session 0x100013, timeout of 4000ms exceeded");
   const files = rotate((text, day) => (day === 13 ? laterLines + expiry + laterLines : text));
   const tails = (await readDays(files, [13])).map(({ tail }) => tail);

@@ -52,7 +52,7 @@ test("the output of env is read", async () => {
   expect((await diagnose(env(1), env(2), env(2))).out).toContain("[duplicate-sid]");
 });
 
-test.each([
+sampleEach([
   ["/zk", 1],
   ["/data", 0],
 ])("with ZOO_DATA_DIR=/zk, a missing %s/myid gives exit code %i", async (folder, code) => {

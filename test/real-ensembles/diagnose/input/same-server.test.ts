@@ -4,7 +4,7 @@ import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../../src/index.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { readRecording, standalone } from "../../../suites/incidents/same-answer/inputs.ts";
-import { slowTest } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { follows, leads, starts } from "../support/ensemble-logs.ts";
 import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 
@@ -41,7 +41,7 @@ describe("a myid file", () => {
     `  zoo${id}:\n    image: zookeeper:3.9\n    environment:\n      ZOO_MY_ID: ${id}\n      ZOO_SERVERS: ${list}\n`;
   const compose = { "docker-compose.yml": `services:\n${[1, 2, 3].map(service).join("")}` };
 
-  test.each(["zoo#/data", "volumes/#"])("in %s is that of its container", async (folder) => {
+  sampleEach(["zoo#/data", "volumes/#"])("in %s is that of its container", async (folder) => {
     const myids = ["1", "2", "3"].map((id) => [`${folder.replace("#", id)}/myid`, `${id}\n`]);
     expect(await errorsOf({ ...compose, ...Object.fromEntries(myids) })).toEqual([]);
   });

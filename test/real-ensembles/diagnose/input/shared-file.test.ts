@@ -3,7 +3,7 @@
 import { expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleEach } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { broken, follows, leads, looks, losesLeader, rejoins, starts } from "../support/ensemble-logs.ts";
 import { type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
@@ -101,7 +101,7 @@ test("a collector's timestamp does not make the rest of a long message a line wi
   expect(await diagnose("all.log", log)).toMatchObject({ findings: [{ kind: "disk-failed", sids: [1] }], err: "" });
 });
 
-test("among lines with ids, a leader's thread belongs to the leader, and other threads to no server", async () => {
+slowTest("among lines with ids, a leader's thread belongs to the leader, and other threads to no server", async () => {
   const ofLeader = await diagnose("all.log", mixedWithIds + onThread("LearnerHandler-/127.0.0.1", timeout));
   expect(ofLeader.findings).toMatchObject([{ kind: "follower-silent", sids: [3] }]);
 
@@ -212,7 +212,7 @@ sampleEach<[string, LogEntry[]]>([
   expect(await listProblems(inKafkaLayout(...threeStarts, ...entries))).not.toContain(`error ${kind}`);
 });
 
-test("a server whose votes have no id is not said to get none", async () => {
+slowTest("a server whose votes have no id is not said to get none", async () => {
   const losses = at([13, 14, 15], (seconds) => broken(seconds, 2, 1));
   expect(await listProblems(inKafkaLayout(...looks(11, 1), refusedEntry(12, 2), ...losses))).toContain(
     "error ends-at-once",
@@ -220,7 +220,7 @@ test("a server whose votes have no id is not said to get none", async () => {
   expect(await listProblems(inKafkaLayout(...threeStarts, ...losses))).toEqual([]);
 });
 
-test("lines with an id count for their server, although other lines of the file have none", async () => {
+slowTest("lines with an id count for their server, although other lines of the file have none", async () => {
   const elections = [20, 40, 60, 80].flatMap((seconds) => [
     ofPeer(3, ...leads(seconds, 3)),
     ...[1, 2].map((sid) => ofPeer(sid, losesLeader(seconds), ...follows(seconds, sid, 3))),

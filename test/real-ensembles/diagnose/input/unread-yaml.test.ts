@@ -204,7 +204,7 @@ test("every document of a Compose file and of its override file is merged", asyn
   });
 });
 
-test.each([
+sampleEach([
   [3, 0],
   [2, 1],
 ])("a later document and .env change a server of a lone file (id %i)", async (id, code) => {
@@ -213,7 +213,7 @@ test.each([
   expect(await run(["diagnose", "zk.yml"], { files })).toMatchObject({ code, err: "" });
 });
 
-test("a manifest below a Compose document is checked", async () => {
+slowTest("a manifest below a Compose document is checked", async () => {
   expect(await diagnose({ "zk.yml": joinDocuments(ensemble, withPods(5)) })).toMatchObject({ code: 1, err: "" });
 });
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleEach } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, refusedEntry } from "../support/log-builder.ts";
 
 const refusal = "java.net.ConnectException: Connection refused";
@@ -160,7 +160,7 @@ test("losing the leader without a logged reason is reported only if it happens o
   expect(await diagnoseLines(...often)).toMatchObject({ code: 1, kinds: ["leader-lost"] });
 });
 
-test("refusals at startup are harmless in a log with only warnings, unless they continue", async () => {
+slowTest("refusals at startup are harmless in a log with only warnings, unless they continue", async () => {
   const begins: LogEntry = [0, "maxCnxns is not configured, using default value 0."];
   expect(await diagnoseLines(begins, refusedEntry(0.2, 2), refusedEntry(2, 2))).toMatchObject({
     code: 4,

@@ -1,5 +1,5 @@
 /** Karaf's layout has ZooKeeper's package in every line, as output of `grep` has its word. */
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { slowTest } from "../../../support/tiers.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
 import { exactLayouts } from "../../logs/support/collectors.ts";
@@ -23,7 +23,7 @@ slowTest("whole logs in Karaf's layout get no caution after a plain crash", asyn
   expect(situation.mayHideLoss).toBeUndefined();
 });
 
-test("output of grep -i leader in Karaf's layout is still an excerpt", async () => {
+slowTest("output of grep -i leader in Karaf's layout is still an excerpt", async () => {
   const { verdict } = await diagnoseFiles(inKarafLayout("leader-crash", /leader/i));
   expect(verdict).toMatchObject({ kind: "undecided", doubt: { why: "excerpt" } });
 });

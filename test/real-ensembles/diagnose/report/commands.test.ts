@@ -7,7 +7,7 @@ import { diagnose } from "../../../../src/library/logs.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { listFiles } from "../../../support/list-files.ts";
-import { slowTest } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { withEachDataAdvice } from "../support/check-finding.ts";
 import { logOf } from "../support/log-builder.ts";
 import { samples } from "../support/samples.ts";
@@ -32,20 +32,19 @@ slowTest("every command in a fix is marked as one, in English and Chinese", () =
   expect([...new Set(unmarked)]).toEqual([]);
 });
 
-test.each([
-  "Ann's data",
-  "data on the old disk, for a test",
-  "备份，第二份",
-])("the command for the folder %s stays on one line", async (name) => {
-  const folder = join(import.meta.dirname, "../../../../fixtures/disks/one-wiped");
-  const paths = listFiles(folder);
-  const files = Object.fromEntries(paths.map((path) => [path.replace(folder, name), readFileSync(path)]));
-  const { findings } = JSON.parse(await diagnose(files, { format: "json" }));
-  const { inputs } = findings.find(({ kind }: { kind: string }) => kind === "newest-data");
-  expect(await diagnose(files, { width: 40 })).toContain(`  ${formatShellCommand(["explain", ...inputs])}\n`);
-});
+sampleEach(["Ann's data", "data on the old disk, for a test", "备份，第二份"])(
+  "the command for the folder %s stays on one line",
+  async (name) => {
+    const folder = join(import.meta.dirname, "../../../../fixtures/disks/one-wiped");
+    const paths = listFiles(folder);
+    const files = Object.fromEntries(paths.map((path) => [path.replace(folder, name), readFileSync(path)]));
+    const { findings } = JSON.parse(await diagnose(files, { format: "json" }));
+    const { inputs } = findings.find(({ kind }: { kind: string }) => kind === "newest-data");
+    expect(await diagnose(files, { width: 40 })).toContain(`  ${formatShellCommand(["explain", ...inputs])}\n`);
+  },
+);
 
-test("a command stays whole in a numbered step, and in what an inconclusive report asks for", async () => {
+slowTest("a command stays whole in a numbered step, and in what an inconclusive report asks for", async () => {
   const damaged = logOf(1, [0, "Unable to load database on disk", "java.io.IOException: CRC check failed"]);
   for (const width of [40, 50, 60, 70]) {
     expect(await diagnose({ "zk1.log": damaged }, { width })).toContain("echo srvr | nc HOST 2181");

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { sampleEach } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 
 type Files = Record<string, string>;
@@ -17,7 +17,7 @@ function edit(files: Files, from: RegExp, to: string): Files {
 describe("a clone with the id of the leader", () => {
   const logs = readSpecialLogs("clone");
 
-  test("is named by its host", async () => {
+  slowTest("is named by its host", async () => {
     const report = await print(logs);
     expect(report).toContain("Stop ZooKeeper on zk3.");
     expect(report).not.toMatch(/(?:start|stop) S2/i);
@@ -50,12 +50,12 @@ describe("a server that reconfig has removed", () => {
 });
 
 describe("an observer that stops", () => {
-  test("is not the cause of an outage", async () => {
+  slowTest("is not the cause of an outage", async () => {
     const report = await print(readSpecialLogs("observer-cause"));
     expect(report.match(/Cause: [^.]*/g)).toEqual(["Cause: S2 stopped", "Cause: S2 and S3 stopped"]);
   });
 
-  test.each([4, 0])("is no voter in the log of a follower, with the id %i", async (sid) => {
+  sampleEach([4, 0])("is no voter in the log of a follower, with the id %i", async (sid) => {
     const log = edit(readSpecialLogs("observer-quorum"), /(?<=id:? |Worker:)4\b/g, String(sid));
     expect(await print(log, "explain")).toContain("S3 is elected by S1 and S3 (2 of 3)");
     expect(await print(log)).toContain("There is no log of S2 and S3.");

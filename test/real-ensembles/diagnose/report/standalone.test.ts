@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { blocksToMarkdown } from "../../../../src/core/render/markdown.ts";
 import { buildDiagnosisBlocks } from "../../../../src/real-ensembles/diagnose/report/render-report.ts";
 import { diagnoseMessagesOf } from "../../../../src/real-ensembles/diagnose/report/translations.ts";
-import { slowTest } from "../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../support/tiers.ts";
 import type { LogEntry } from "../support/log-builder.ts";
 import { day, runsAlone, slowWrite, startsAlone, withoutId, works } from "../support/long-logs.ts";
 import { diagnoseFiles, type Files } from "../support/test-rule.ts";
@@ -67,7 +67,7 @@ describe("the opening", () => {
     );
   });
 
-  test("says that the server may have stopped if its client was refused later", async () => {
+  slowTest("says that the server may have stopped if its client was refused later", async () => {
     const files = { "zookeeper.out": withoutId(...serves), "app.log": clientLog(refused(600)) };
     expect((await diagnoseFiles(files)).verdict.kind).toBe("healthy");
     expect(await reportOf(files)).toContain(stopped);
@@ -86,7 +86,7 @@ describe("the opening", () => {
     expect(await reportOf(files)).toContain(stopped);
   });
 
-  test.each([
+  sampleEach([
     ["before the last service", [refused(30)]],
     ["and then got a session", [refused(600), connects(610)]],
     ["and then got a connection", [refused(600), accepted(610)]],
@@ -120,7 +120,7 @@ describe("a client", () => {
     `Client session timed out, have not heard from server in ${ms}ms for session id 0x10000c40000`,
   ];
 
-  test.each<[string, number, LogEntry[], string]>([
+  sampleEach<[string, number, LogEntry[], string]>([
     ["a minute later", 660, [], "error"],
     ["two days later", 2 * day, [], "past"],
     ["a minute after a shorter pause", 2 * day, [paused(2 * day - 60, 400_000)], "error"],
@@ -166,7 +166,7 @@ describe("a start", () => {
     expect(await problemsOf({ ...failed, "zookeeper-root-server-ash.out": withoutId(...runsAlone(120)) })).toEqual([]);
   });
 
-  test.each([
+  sampleEach([
     ["ash", "ash.lan", []],
     ["ash", "birch", ["error stand-alone"]],
     ["zk.east.example", "zk.west.example", ["error stand-alone"]],

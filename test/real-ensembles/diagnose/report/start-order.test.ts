@@ -102,7 +102,7 @@ describe("while a leader serves", () => {
     expect(report).toContain("1. Start the servers only as the data directories allow");
   });
 
-  test("a server that is missing from an intact ensemble needs no order", async () => {
+  slowTest("a server that is missing from an intact ensemble needs no order", async () => {
     const files = readUntilLastStart("2007-wipe-harmless");
     const { out } = await run(["diagnose", ...Object.keys(files)], { files });
     expect(out).toMatch(/S2\s+has\s+been\s+missing/);

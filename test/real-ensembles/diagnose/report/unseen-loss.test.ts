@@ -338,7 +338,7 @@ describe("while there is a leader, the caution", () => {
     });
   });
 
-  test.each([
+  sampleEach([
     ["is given if the absent voter has only connected", "Follower sid: 2 : info : zk2:2888:3888:participant", true],
     ["is left out if it has got the data", "Synchronizing with Learner sid: 2 maxCommittedLog=0x100000005", false],
   ])("%s, by the leader's log", async (_, line, isGiven) => {
@@ -377,7 +377,7 @@ describe("a voter that starts empty", () => {
     expect(await listUnsafe(rotate(name))).toEqual([3]);
   });
 
-  test.each([
+  sampleEach([
     ["first-start", [3]],
     ["new-ensemble-firewall", undefined],
   ])("after it had joined in %s counts only if there were writes", async (name, unsafe) => {
@@ -386,18 +386,18 @@ describe("a voter that starts empty", () => {
     );
   });
 
-  test.each([
+  sampleEach([
     ["early-empty-vote", 4],
     ["stale-leader-log", 1],
   ])("is known from a peer's log in %s", async (name, sid) => {
     expect(await listUnsafe(readSpecialLogs(name))).toEqual([sid]);
   });
 
-  test("is found if its first vote is logged a few milliseconds late", async () => {
+  slowTest("is found if its first vote is logged a few milliseconds late", async () => {
     expect(await listUnsafe(readSpecialLogs("late-line"))).toEqual([3]);
   });
 
-  test("does not count if it has got the data before it is elected", async () => {
+  slowTest("does not count if it has got the data before it is elected", async () => {
     const { "zookeeper-1.log": _, ...logs } = readLogs("fixtures/special-logs/changed-lists/grown");
     expect(await listUnsafe(logs)).toBeUndefined();
   });
@@ -444,7 +444,7 @@ test("a new transaction log shows a write even if the clock was set back during 
   expect(await print({ "zk1.log": log })).toContain("less data");
 });
 
-test("emptied servers that overwrite another give one finding", async () => {
+slowTest("emptied servers that overwrite another give one finding", async () => {
   const { findings } = await diagnoseRecording("empty-leader", "REPAIR");
   expect(findings.filter(({ severity }) => severity !== "note")).toMatchObject([{ kind: "overwritten" }]);
 });
@@ -459,11 +459,11 @@ describe("data directories", () => {
     expect(report).toMatch(order);
   });
 
-  test("give no order if every quorum has all writes", async () => {
+  slowTest("give no order if every quorum has all writes", async () => {
     expect(await print({ ...outage, ...disks([7], [9], [9]) })).not.toContain("Start order");
   });
 
-  test("leave the order to explain if a server's data may only have been left out", async () => {
+  slowTest("leave the order to explain if a server's data may only have been left out", async () => {
     const report = await print({ ...outage, ...disks([7], [0, "emptied"], [5]) });
     expect(report).toContain("only as the data directories allow");
     expect(report).not.toContain("Start only");
@@ -486,7 +486,7 @@ describe("data directories", () => {
     expect(await print(withOlderDisk)).toMatch(order);
   });
 
-  test.each([
+  sampleEach([
     ["different", withOlderDisk],
     ["equal", disks([9], [9], [9])],
     ["no", disks([0], [0], [0])],

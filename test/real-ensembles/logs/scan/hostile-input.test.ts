@@ -90,7 +90,7 @@ describe("long lines", () => {
     expect(warnings).toEqual([{ file: "some.log", line: 2, kind: "long-line", args: [1] }]);
   });
 
-  test("the start of a long line is still parsed", async () => {
+  slowTest("the start of a long line is still parsed", async () => {
     const { records, warnings } = await read(
       `${linePrefix}Shutdown called. For the reason ${"y".repeat(3_000_000)}\n${looking}${linePrefix}Cannot open channel to 3 at election address ${"z".repeat(100_000)}\n`,
     );
@@ -123,7 +123,7 @@ describe("truncated lines", () => {
     expect((await read(`${looking}${linePrefix}LEADING`)).records).toHaveLength(2);
   });
 
-  test("a number that may be truncated is not used", async () => {
+  slowTest("a number that may be truncated is not used", async () => {
     for (const half of [
       newElectionLine,
       newElectionLine.slice(0, -4),
@@ -145,7 +145,7 @@ describe("truncated lines", () => {
 });
 
 describe("bytes that are not text", () => {
-  test("junk around lines does not hide them", async () => {
+  slowTest("junk around lines does not hide them", async () => {
     const junk = fc.sample(fc.uint8Array({ minLength: 0, maxLength: 3000 }), { numRuns: 200, seed: 4 });
     const log = junk.flatMap((bytes) => [Buffer.from("\n"), Buffer.from(looking), bytes]);
     const { records } = await read(Buffer.concat(log));

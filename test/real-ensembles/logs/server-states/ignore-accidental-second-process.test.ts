@@ -1,7 +1,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { slowTest } from "../../../support/tiers.ts";
 import { logsFolder } from "../support/recordings.ts";
 
 const textOf = (name: string) => readFileSync(join(logsFolder, "started-twice", `zookeeper-${name}.log`), "utf8");
@@ -14,7 +15,7 @@ async function statesWith(second: string): Promise<object> {
   return Object.fromEntries(result.servers.map(({ sid, state }) => [sid, state]));
 }
 
-test("a server keeps running if a second process finds its port in use", async () => {
+slowTest("a server keeps running if a second process finds its port in use", async () => {
   const second = textOf("22");
   expect(await statesWith(second)).toEqual({ 1: "FOLLOWING", 2: "FOLLOWING", 3: "LEADING" });
   // If binding fails for another reason than a used port, the log shows a failed restart of S2, not a second process.

@@ -60,7 +60,7 @@ test("a search whose model runs out of ids is incomplete, and keeps what it foun
   expect({ complete, paths: [...paths] }).toEqual({ complete: false, paths: [[1, [0, 0, 1]]] });
 });
 
-test("an id table refuses an id that does not fit in 16 bits", () => {
+slowTest("an id table refuses an id that does not fit in 16 bits", () => {
   const table = new IdTable<number>();
   for (let value = 0; value <= 0xffff; value++) table.idOf(String(value), value);
   expect(table.idOf("65535", 0)).toBe(0xffff);

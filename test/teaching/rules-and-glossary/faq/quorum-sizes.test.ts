@@ -1,7 +1,8 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { sampleEach } from "../../../support/tiers.ts";
 
-test.each([
+sampleEach([
   ["2 or 5", true],
   ["2", false],
 ])("rules explains availability only if a size can survive a failure: %s servers", async (sizes, isExplained) => {

@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import {
   broadcast,
   broken,
@@ -128,7 +128,7 @@ sampleEach<Case<boolean>>([
   expect(await problemsOf(twice(joins(3), leaves(eof)), lines)).toBe(isReported ? "follower-returns 3" : "");
 });
 
-test("disk errors count once per attempt, until the server is in sync", async () => {
+slowTest("disk errors count once per attempt, until the server is in sync", async () => {
   const lines = twice(finds(3), leaves(diskFull), leaves(diskFull));
   expect(await findingsOf(lines)).toContainEqual(expect.objectContaining({ kind: "disk-failed", count: 2 }));
   expect(await findingsOf(lines, joins(3))).not.toContainEqual(expect.objectContaining({ kind: "disk-failed" }));

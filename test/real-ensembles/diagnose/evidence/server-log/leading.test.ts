@@ -36,7 +36,7 @@ const handedOver =
 const from = (host: number, text: string) => ({ text, thread: `LearnerHandler-/10.0.0.${host}:5000` });
 const goodbye = (host: number, sid = "") => `******* GOODBYE ${sid}/10.0.0.${host}:5000 ********`;
 
-test.each<Case<object[]>>([
+sampleEach<Case<object[]>>([
   ["it goes on", [quorum(), 1, "LEADING", follower(1)], [{ leaders: [2, 3], both: [1] }]],
   ["its first line is cut off", "Have quorum of supporters, sids: [[1, 2]", [{ leaders: [2, 3], both: [1] }]],
   ["it has ended", [quorum(), 1, "FOLLOWING"], []],
@@ -66,7 +66,7 @@ sampleEach<Case<object>>([
   expect({ failed: countOf("never-synchronised"), lost: countOf("quorum-lost") }).toEqual(expected);
 });
 
-test.each([
+sampleEach([
   [[29], true],
   [[30], false],
   [[29, 90], true],
@@ -80,16 +80,19 @@ test("a failed attempt to lead names only its own followers", async () => {
   expect(await findAll("never-synchronised", lines)).toMatchObject([{ late: [3, 4] }]);
 });
 
-test("a vote has switched only if a supporter chose another server in the same round, after the election", async () => {
-  const switchesAfter = async (supported: number, change = {}) => {
-    const lines = [vote(1, { leader: supported }), "LEADING", vote(1, { leader: 3, myState: "LEADING", ...change })];
-    return (await findAll("never-synchronised", lines, noQuorum)).map(({ deserted }) => deserted);
-  };
-  expect(await switchesAfter(2)).toEqual([{ by: [1], to: 3 }]);
-  expect(await switchesAfter(1)).toEqual([undefined]);
-  for (const change of [{ leader: 2 }, { round: 2 }, { myState: "LOOKING" }, { state: "FOLLOWING" }])
-    expect(await switchesAfter(2, change), JSON.stringify(change)).toEqual([undefined]);
-});
+slowTest(
+  "a vote has switched only if a supporter chose another server in the same round, after the election",
+  async () => {
+    const switchesAfter = async (supported: number, change = {}) => {
+      const lines = [vote(1, { leader: supported }), "LEADING", vote(1, { leader: 3, myState: "LEADING", ...change })];
+      return (await findAll("never-synchronised", lines, noQuorum)).map(({ deserted }) => deserted);
+    };
+    expect(await switchesAfter(2)).toEqual([{ by: [1], to: 3 }]);
+    expect(await switchesAfter(1)).toEqual([undefined]);
+    for (const change of [{ leader: 2 }, { round: 2 }, { myState: "LOOKING" }, { state: "FOLLOWING" }])
+      expect(await switchesAfter(2, change), JSON.stringify(change)).toEqual([undefined]);
+  },
+);
 
 sampleEach<Case<number[]>>([
   ["by its id", [follower(1), follower(3), closes(3)], [3]],
@@ -118,7 +121,7 @@ sampleEach<Case<number[]>>([
   expect(findings.flatMap((finding) => finding.sids)).toEqual(sids);
 });
 
-test.each<Case<number[]>>([
+sampleEach<Case<number[]>>([
   ["it returns", [follower(1), closes(1), follower(1)], [1]],
   ["the closed connection is from an earlier term", ["Peer state changed: leading - broadcast", closes(1)], [1]],
   ["not if it stays away", [follower(1), closes(1)], []],
@@ -134,7 +137,7 @@ test.each([
   expect(service).toMatchObject({ leader: 2, isSeen });
 });
 
-test.each([
+sampleEach([
   [[0, 1, 2, 3], undefined],
   [[0, 1, 2, 3, 3.5], undefined],
   [[0, 1, 2, 3, 3600], undefined],
@@ -179,7 +182,7 @@ sampleEach<[string, Line, atInfo: number, atWarn: number]>([
 
 const drops = (host: number, cause = eof) => [handlerFails(cause), closes(0), goodbye(host)];
 
-test.each<Case<string[]>>([
+sampleEach<Case<string[]>>([
   ["within 5 s", [1, drops(1), drops(1), 6, from(3, handlerFails(eof)), 12, drops(4)], ["10.0.0.1", "10.0.0.3"]],
   ["despite repeated timeouts", [repeat(drops(1, readTimeout), 0, 1, 2), drops(3)], ["10.0.0.1", "10.0.0.3"]],
   ["unless one may be a health check", [repeat(drops(1), 0, 1, 2), drops(3)], []],

@@ -78,7 +78,7 @@ sampleEach([
   expect(findings.some(({ kind }) => kind === "cannot-follow")).toBe(isReported);
 });
 
-test.each([
+sampleEach([
   [4, "second"],
   [36, "second"],
   [37, undefined],

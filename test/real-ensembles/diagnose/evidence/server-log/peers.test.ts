@@ -92,7 +92,7 @@ test("a broken connection proves only a lower id, and counts only if the peer cl
   expect(await findWith(config, "ends-at-once", lines)).toMatchObject([{ peers: [3] }]);
 });
 
-test.each([
+sampleEach([
   ["new", 1],
   ["own", 2],
   ["secure", 3],

@@ -89,7 +89,7 @@ test("--since leaves out earlier events, unless their server has exited", async 
   ]);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["ten minutes", [601, upToDate], 21],
   ["a longer time", 602, 20],
   ["a start", [2, maxCnxns], 20],
@@ -133,7 +133,7 @@ test("pauses and slow writes each have their count and their longest time", asyn
   ]);
 });
 
-test.each([
+sampleEach([
   [20_000, 30_000, 30_000],
   [90_000, 59_000, 90_000],
   [90_000, 60_000, 60_000],
@@ -142,7 +142,7 @@ test.each([
   expect(await findAll("standstill", lines)).toMatchObject([{ dataMs }]);
 });
 
-test.each<Case<number[]>>([
+sampleEach<Case<number[]>>([
   ["LOOKING", [0.5, "shutdown Follower", 5, broken(1), 90, "LOOKING", 95, election()], [90_000]],
   ["New election without LOOKING", [90, election()], []],
   ["a slow snapshot", [70, "Snapshot taken in 19000 ms", 90, looks], [70_000]],

@@ -183,7 +183,7 @@ test.each([
   expect(service.leader).toBe(leader);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["an election after a start", [start, looks], 1],
   ["an election without a start", looks, 0],
   ["only a start", start, 0],
@@ -286,7 +286,7 @@ sampleEach<Case<string[]>>([
   expect(findings.map(({ kind }) => kind).sort()).toEqual([...kinds, "no-quorum"].sort());
 });
 
-test.each<Case<string>>([
+sampleEach<Case<string>>([
   ["a short election", [400, 800, 1600].map(timeout), "excerpt"],
   ["an election with long waits", [10000, 400, 800].map(timeout), "no-quorum"],
   ["an election with an unreachable peer", [election(), cannotOpen(1), cannotOpen(3)], "election"],
@@ -317,14 +317,26 @@ test("a second start is only a warning, even if the first process has no leader"
   expect(await findAll("cannot-bind", looks, failedStart, 3, vote(1))).toMatchObject([{ severity: "warning" }]);
 });
 
-test.each<Case<number | null>>([
+sampleEach<Case<number | null>>([
   ["a failed start", failedStart, 2],
   ["a start without an error", start, null],
-])("a follower that stays connected shows that its leader outlived only a start that failed: %s", async (_, lines, leader) => {
-  const peer = logText(1, "LOOKING", election("0x0", 1), vote(2), "FOLLOWING", broadcast, 60, snapshot("0x100000001"));
-  const { service } = await reportOn([looks, "LEADING", quorum(), 9, lines], { "zk1.log": peer });
-  expect(service.leader).toBe(leader);
-});
+])(
+  "a follower that stays connected shows that its leader outlived only a start that failed: %s",
+  async (_, lines, leader) => {
+    const peer = logText(
+      1,
+      "LOOKING",
+      election("0x0", 1),
+      vote(2),
+      "FOLLOWING",
+      broadcast,
+      60,
+      snapshot("0x100000001"),
+    );
+    const { service } = await reportOn([looks, "LEADING", quorum(), 9, lines], { "zk1.log": peer });
+    expect(service.leader).toBe(leader);
+  },
+);
 
 test("a missing client port is quoted from the first such line of the last process", async () => {
   const closed = { text: "LOOKING", thread: "QuorumPeer[myid=2](plain=disabled)(secure=disabled)" };

@@ -197,15 +197,18 @@ test("an epoch that a server has only after it joined shows no restore", async (
   expect(await lossesOf([loses, diff(low), vote(2, { epoch: 7 })])).toMatchObject([{ severity: "error" }]);
 });
 
-test.each<Case<number>>([
+sampleEach<Case<number>>([
   ["stayed below it", diff(middle), 0],
   ["reached it", diff(high), 1],
   ["reached it, and then a new epoch began", [diff(high), diff(nextEpoch)], 1],
-])("a start with the lost zxid is a restore only if new writes had not reached it: they %s", async (_, lines, count) => {
-  const restore = [600, restartsAt(high), vote(2, { epoch: 7 }), "FOLLOWING", diff(high), broadcast];
-  const findings = await lossesOf([loses, diff(low), lines, restore]);
-  expect(findings.filter(({ severity }) => severity === "error")).toHaveLength(count);
-});
+])(
+  "a start with the lost zxid is a restore only if new writes had not reached it: they %s",
+  async (_, lines, count) => {
+    const restore = [600, restartsAt(high), vote(2, { epoch: 7 }), "FOLLOWING", diff(high), broadcast];
+    const findings = await lossesOf([loses, diff(low), lines, restore]);
+    expect(findings.filter(({ severity }) => severity === "error")).toHaveLength(count);
+  },
+);
 
 const established = leaderVote(low, 2);
 

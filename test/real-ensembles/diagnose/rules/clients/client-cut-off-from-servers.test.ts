@@ -1,6 +1,7 @@
 /** Tests clients that cannot connect although the server logs show no problem. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 
 const standaloneLine: LogEntry = [1, "Either no config or no quorum defined in config, running in standalone mode"];
@@ -46,7 +47,7 @@ describe("a standalone server", () => {
 describe("a client that is refused", () => {
   const log = logOf(1, standaloneLine, bindLine);
 
-  test.each([
+  sampleEach([
     ["at another port", "2182", [2181]],
     ["at the port of the server", "2181", []],
   ])("is reported: %s", async (_, port, ports) => {

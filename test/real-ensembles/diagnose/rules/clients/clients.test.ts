@@ -7,7 +7,7 @@ import { diagnoseTexts } from "../../support/rule-tester.ts";
 describe("clients that open more connections than maxClientCnxns", () => {
   const refused = "Too many connections from /10.0.0.7 - max is 60";
 
-  test.each([
+  sampleEach([
     ["3.4, and Netty", refused],
     ["3.5", `Error accepting new connection: ${refused}`],
     ["3.5, with a repeat count", `[12 times] Error accepting new connection: ${refused}`],
@@ -93,7 +93,7 @@ describe("clients that are rejected throughout the log", () => {
     ];
     const logWith = (later: LogEntry[]) => ({ "zk1.log": logOf(1, ...start(0, "0x0"), refusal(2), ...later) });
 
-    test.each([
+    sampleEach([
       ["compare", "it restarts with data", logWith(start(100, "0x5"))],
       ["restore", "it restarts without data", logWith(start(100, "0x0"))],
       ["restore", "it rejects them after a restart too", logWith([...start(100, "0x2"), refusal(110)])],
@@ -123,7 +123,7 @@ describe("clients that are rejected throughout the log", () => {
     expect(await isAloneAfter(joins, standalone)).toBe(true);
   });
 
-  test.each([
+  sampleEach([
     ["en", /Fix: If S2 has the data that you want, restart the clients,.* only if several standalone servers .* 1\. /s],
     ["zh-CN", /如果 S2 上的数据正是你需要的，重启这些客户端.*只有要把多台单机服务器组成集群时.* 1\. /s],
   ])("of a standalone server are restarted before any step touches data, in %s", async (language, fix) => {
@@ -184,7 +184,7 @@ describe("the log of a client", () => {
     });
   });
 
-  test.each([
+  sampleEach([
     ["unreached", "LOG3[1:1]: connect_blocking: s_poll_wait 10.0.0.3:2181: TIMEOUTconnect exceeded"],
     [
       "unreached",
@@ -248,7 +248,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
     });
   });
 
-  test.each([
+  sampleEach([
     [
       "2016-11-03 19:20:01,101:17(0x7f1d):ZOO_ERROR@handle_socket_error_msg@1697: Socket [10.0.3.2:2181] zk retcode=-4, errno=111(Connection refused): server refused to accept the client",
       "10.0.3.2:2181",
@@ -270,7 +270,7 @@ io.vertx.core.impl.NoStackTraceThrowable: Zookeeper leader could not be found`;
   });
 });
 
-test.each([
+sampleEach([
   ["kazoo.client WARNING Cannot resolve zk-hs: [Errno -2] Name or service not known", "zk-hs"],
   ["2026/11/22 10:00:01 error connecting: lookup zk-hs.ops on 10.96.0.10:53: no such host", "zk-hs.ops"],
   ["org.apache.curator.X: Failed\nCaused by: java.net.UnknownHostException: zk-hs: Name or service not known", "zk-hs"],
@@ -426,7 +426,7 @@ describe("TLS failures with clients", () => {
     ...causes.map((cause) => `Caused by: ${cause}`),
   ];
 
-  test.each<[string, string, "server" | "client", LogEntry[]]>([
+  sampleEach<[string, string, "server" | "client", LogEntry[]]>([
     [
       "a certificate that has expired",
       "time",

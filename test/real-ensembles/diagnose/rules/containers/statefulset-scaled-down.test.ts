@@ -54,7 +54,7 @@ test("a StatefulSet in another namespace, or an outdated count, is not reported"
   ).toEqual([]);
 });
 
-test("only the desired number of replicas counts, not the current number or a label", async () => {
+slowTest("only the desired number of replicas counts, not the current number or a label", async () => {
   const labelled = manifest(3).replace("  name: zk\n", "  labels:\n    name: other\n  name: zk\n");
   const claims = "  volumeClaimTemplates:\n  - apiVersion: v1\n    kind: PersistentVolumeClaim\n";
   expect(await findRootCauses({ "zoo.cfg": config, "zk.yaml": `${labelled}status:\n  replicas: 1\n` })).toEqual([]);
@@ -187,7 +187,7 @@ sampleEach([
   expect(await findRootCauses(unrelated)).toMatchObject(scaledDown);
 });
 
-test.each([
+sampleEach([
   ["en", /Not checked .* the replicas of a Kustomize base/],
   ["zh-CN", /未检查.*Kustomize base 的副本数/],
 ])("a report says that it has not checked the replicas of a Kustomize base, in %s", async (language, note) => {

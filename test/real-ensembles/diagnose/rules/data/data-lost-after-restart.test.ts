@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -112,7 +112,7 @@ test("rolled logs are compared for lost data, but the logs of different ensemble
   expect(await kinds("zk-1.2026-11-22.log", "zk-1.2026-11-23.log")).toContain("data-lost");
 });
 
-test("neither a truncation by the leader nor an epoch without transactions is lost data", async () => {
+slowTest("neither a truncation by the leader nor an epoch without transactions is lost data", async () => {
   const truncated = logOf(
     1,
     start(0, 1),
@@ -125,7 +125,7 @@ test("neither a truncation by the leader nor an epoch without transactions is lo
   expect(await findingsOf({ ...threeServerConfig, "zk1.log": buildRestartLog(1, "100000000", "0") })).toEqual([]);
 });
 
-test("a copy of a log is a note, not another server", async () => {
+slowTest("a copy of a log is a note, not another server", async () => {
   const lines: LogEntry[] = [
     start(0, 2),
     [0.1, "LOOKING"],

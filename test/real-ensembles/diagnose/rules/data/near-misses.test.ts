@@ -59,7 +59,7 @@ test("of two servers with different numbers of znodes, the follower is named", a
   expect(await listed("znodes-differ", files)).toMatchObject([{ sids: [1], nodes: 9, usual: 7 }]);
 });
 
-test.each([
+sampleEach([
   [2, [{ sids: [1], leader: 3, had: "0x300000005" }]],
   [3, []],
 ])("writes of epoch 3 are lost only to a leader that did not know that epoch: it had %i", async (epoch, expected) => {

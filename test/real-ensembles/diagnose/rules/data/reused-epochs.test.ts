@@ -1,5 +1,5 @@
 import { describe, expect, test } from "vitest";
-import { slowTest } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { threeServers } from "../../support/case-inputs.ts";
 import { looks, starts, startsWith } from "../../support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
@@ -52,7 +52,7 @@ describe("S3 led epoch 2, and comes back with its writes", () => {
     "zk3.log": logOf(3, ...first(3), ...third),
   });
 
-  test.each([
+  sampleEach([
     [snapshot, "rebuild"],
     ["Truncating log to get in sync with the leader 0x200000005", "restore"],
   ])("they are lost if S2 began epoch 2 again: %s", async (sync, action) => {

@@ -1,5 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { followerEntries, leaderEntries, lostLeaderEntry, startEntry } from "../../support/case-inputs.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
@@ -58,7 +59,7 @@ describe("two leaders", () => {
     expect(incidents).not.toContainEqual(expect.objectContaining({ sids: [3] }));
   });
 
-  test.each([1, 70, 200])("are not reported if a paused leader is replaced %i s after a timeout", async (delay) => {
+  sampleEach([1, 70, 200])("are not reported if a paused leader is replaced %i s after a timeout", async (delay) => {
     const { findings } = await besideLeader3(...timesOut, [60 + delay, "LEADING"], quorum(60.3 + delay, "1, 2"));
     expect(findings.map(({ kind }) => kind)).not.toContain("two-leaders");
   });

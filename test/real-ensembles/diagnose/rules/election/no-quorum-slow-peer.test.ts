@@ -1,5 +1,6 @@
 /** Up to ZooKeeper 3.5.7, a server that does not respond delays the votes between the other servers. */
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, notificationEntry, timedOutEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -32,7 +33,7 @@ const leader = logOf(
   timedOutEntry(19, 2),
 );
 
-test.each([
+sampleEach([
   ["both running servers", { "zk1.log": follower, "zk3.log": leader }],
   ["the server that follows too early", { "zk1.log": follower }],
   ["the leader without followers", { "zk3.log": leader }],

@@ -1,7 +1,7 @@
 /** Tests log lines that look like errors but show no problem with the servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { findingsOf, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 
 async function summariseFindings(text: string) {
@@ -26,7 +26,7 @@ sampleEach([
   ).not.toContain("harmless");
 });
 
-test("failed connections to servers that start later are harmless in a log with only warnings", async () => {
+slowTest("failed connections to servers that start later are harmless in a log with only warnings", async () => {
   const calls = logOf(1, refusedEntry(1, 2), refusedEntry(1.1, 3));
   expect(await summariseFindings(calls)).toEqual([1, "warning unreachable"]);
   for (const start of ["ZooKeeper JMX enabled by default", "zookeeper 10:00:00.41 INFO  ==> ** Starting ZooKeeper **"])

@@ -65,7 +65,7 @@ describe("in an ensemble that serves", () => {
   };
   const said = (text: string) => line(9, "ERROR", text);
 
-  test("a lasting error is reported even if much was logged after it", async () => {
+  slowTest("a lasting error is reported even if much was logged after it", async () => {
     const since = Array.from({ length: 600 }, () => line(9, "INFO", "Processing ruok command from /10.0.0.9:50000"));
     const broken = [said("Cannot boot MetricsProvider org.example.Meter"), "java.lang.ClassNotFoundException: Meter"];
     expect(await found(...broken, ...since)).toEqual([1, "warning unknown-error Meter"]);
@@ -107,7 +107,7 @@ describe("in an ensemble that serves", () => {
     ]);
   });
 
-  test("errors about closed connections and other harmless errors are not reported", async () => {
+  slowTest("errors about closed connections and other harmless errors are not reported", async () => {
     for (const text of [
       "Unhandled scenario for peer sid: 2 fall back to use snapshot",
       "Failed connect to zk3/10.0.0.3:2888",

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { sampleEach } from "../../../../support/tiers.ts";
 import { looking, serverLog, startEntry, stillLooking } from "../../support/case-inputs.ts";
 import { cfg, type LogEntry } from "../../support/log-builder.ts";
@@ -97,7 +97,7 @@ testWording({ ...rejected, problem: "other" }, ["the reason in the log of S1"], 
 });
 testWording({ ...tls, problem: "version" }, ["cipher in common", "没有共同的协议版本"], { problem: "other" });
 
-test.each([
+sampleEach([
   [true, true, 0],
   [true, false, 1],
   [false, true, 1],

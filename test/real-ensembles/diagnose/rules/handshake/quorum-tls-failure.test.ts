@@ -1,7 +1,7 @@
 /** Tests rejected peer certificates. One finding names the certificate's owner and all affected servers. */
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf, notificationEntry, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -70,24 +70,27 @@ test("expired certificates on all servers leave no quorum", async () => {
   expect(findings).toMatchObject([{ kind: "tls", certificate: { of: [1, 2, 3] }, standing: { left: [] } }]);
 });
 
-test.each([
+sampleEach([
   [{ "zk1.log": [2, 3] }, { of: [2, 3], by: [1] }, [2, 3]],
   [{ "zk1.log": [3], "zk2.log": [3] }, { of: [3], by: [1, 2] }, [1, 2]],
   // S3 uses a different CA from the other servers.
   [{ "zk1.log": [3], "zk2.log": [3], "zk3.log": [1, 2] }, { of: [3], by: [1, 2] }, [1, 2]],
-])("the server that trusts no peer, or that no peer trusts, is the one left out: %o", async (called, certificate, left) => {
-  const files = Object.entries(called).map(([file, peers]) => {
-    const sid = Number(file[2]);
-    const others = [1, 2, 3].filter((one) => one !== sid && !peers.includes(one));
-    const said = [
-      ...peers.map((to) => connectFailureLine(1, to, untrusted)),
-      ...others.map((from) => notificationEntry(2, from)),
-    ];
-    return [file, logOf(sid, [0, "LOOKING"], ...said, ...(others.length > 0 ? [] : [timeoutLine(30)]))];
-  });
-  const { findings } = await diagnoseTexts(Object.fromEntries(files));
-  expect(findings).toMatchObject([{ kind: "tls", problem: "untrusted", certificate, standing: { left } }]);
-});
+])(
+  "the server that trusts no peer, or that no peer trusts, is the one left out: %o",
+  async (called, certificate, left) => {
+    const files = Object.entries(called).map(([file, peers]) => {
+      const sid = Number(file[2]);
+      const others = [1, 2, 3].filter((one) => one !== sid && !peers.includes(one));
+      const said = [
+        ...peers.map((to) => connectFailureLine(1, to, untrusted)),
+        ...others.map((from) => notificationEntry(2, from)),
+      ];
+      return [file, logOf(sid, [0, "LOOKING"], ...said, ...(others.length > 0 ? [] : [timeoutLine(30)]))];
+    });
+    const { findings } = await diagnoseTexts(Object.fromEntries(files));
+    expect(findings).toMatchObject([{ kind: "tls", problem: "untrusted", certificate, standing: { left } }]);
+  },
+);
 
 test("a certificate that was renewed is not reported", async () => {
   const log = logOf(
@@ -221,7 +224,7 @@ test("an alert is quoted only once, even if later calls to that peer end with a 
   ]);
 });
 
-test("broken pipes without an alert are a TLS failure, and no certificate or firewall is blamed", async () => {
+slowTest("broken pipes without an alert are a TLS failure, and no certificate or firewall is blamed", async () => {
   const files = failingCalls(() => brokenPipe);
   expect((await diagnoseTexts(files)).findings).toMatchObject([{ kind: "tls", sids: [1, 2, 3], certificate: null }]);
   expect(await printReport(files)).toContain("IP address");
@@ -234,7 +237,7 @@ test("calls that time out are no TLS failure, even next to an alert", async () =
   expect(findings.filter(({ kind }) => kind === "tls")).toMatchObject([{ certificate: { of: [1], by: [3] } }]);
 });
 
-test.each([
+sampleEach([
   ["en", "IP address"],
   ["zh-CN", "IP 地址"],
 ])("in %s, a certificate with the wrong host name is reissued with the IP address too", async (language, address) => {

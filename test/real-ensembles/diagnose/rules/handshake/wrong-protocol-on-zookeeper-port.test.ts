@@ -60,7 +60,7 @@ async function adviseOn(...logEntries: readonly LogEntry[]): Promise<string> {
   return out.replace(/\s+/g, " ");
 }
 
-test.each([
+sampleEach([
   [6_559_049, "too-long"],
   [1_911_900_001, "cut-short"],
   // The bytes of this length are "grub".
@@ -72,7 +72,7 @@ test.each([
   expect([...findings, ...explained]).toMatchObject([{ kind: "database", problem }]);
 });
 
-test.each([
+sampleEach([
   "Unable to load database on disk",
   "Exception when following the leader",
   "Unable to read txnlog from disk",

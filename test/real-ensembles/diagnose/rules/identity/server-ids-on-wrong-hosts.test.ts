@@ -3,6 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf } from "../../support/log-builder.ts";
 
 /** Returns the kind of each finding or, for ids-moved, the actual and expected id of each host. */
@@ -35,7 +36,7 @@ test("swapped ids are detected from the host names in the server lines", async (
   expect(await summariseFindings(folders(1, 1, 3))).toEqual(["duplicate-sid"]);
 });
 
-test("swapped ids are detected from pod numbers, if a pod cannot listen", async () => {
+slowTest("swapped ids are detected from pod numbers, if a pod cannot listen", async () => {
   const all = ["my-zk-0: 2, not 1", "my-zk-1: 3, not 2", "my-zk-2: 1, not 3"];
   expect(await summariseFindings({ "my-zk-0.log": bindFailureLog, "ids.txt": myidLoopOutput(2, 3, 1) })).toEqual([all]);
   expect(await summariseFindings({ "my-zk-0.log": bindFailureLog, "ids.txt": myidLoopOutput(1, 2, 3) })).toEqual([
@@ -53,7 +54,7 @@ describe("the host name that a server logs at startup", () => {
   const config = { "zoo.cfg": cfg([1, 2, 3]) };
   const copied = logOf(2, ...starts(2, "zk3", 20), [40, "Notification time out: 12800 ms"]);
 
-  test("reveals a cloned host, with or without the log of the original", async () => {
+  slowTest("reveals a cloned host, with or without the log of the original", async () => {
     const real = logOf(2, ...starts(2, "zk2", 0), [60, "Notification time out: 25600 ms"]);
     expect(await summariseFindings({ ...config, "a.log": real, "b.log": copied })).toEqual([["zk3: 2, not 3"]]);
     expect(await summariseFindings({ ...config, "b.log": copied })).toEqual([["zk3: 2, not 3"]]);

@@ -39,7 +39,7 @@ test("files that do not show the logged difference give no answer", async () => 
   expect(await answersOf("members-disagree", { ...log, "zk1-zoo.cfg": three })).toEqual([undefined]);
 });
 
-test.each([
+sampleEach([
   [five, "en", "files allow two leaders"],
   [four, "en", "files do not allow two leaders"],
   [five, "zh-CN", "所以可能出现两个"],

@@ -1,4 +1,4 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import { describeFinding } from "../../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
 import { diagnoseMessagesOf } from "../../../../../src/real-ensembles/diagnose/report/translations.ts";
 import { slowTest } from "../../../../support/tiers.ts";
@@ -28,7 +28,7 @@ slowTest("without that line, they are shown by the line that opens the client po
   expect(await diagnoseRestarts(startDirectly)).toMatchObject([{ severity: "error", starts: 4, evidence }]);
 });
 
-test("another program is only one possible cause of restarts", async () => {
+slowTest("another program is only one possible cause of restarts", async () => {
   const described = (await diagnoseRestarts()).map((one) => describeFinding(one, diagnoseMessagesOf("en")));
   expect(described).toMatchObject([
     { what: expect.stringContaining("was restarted"), fix: expect.stringMatching(/manual restarts.*may be.*probe/) },

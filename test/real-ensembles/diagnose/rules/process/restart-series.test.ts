@@ -38,12 +38,12 @@ describe("three quick restarts of one server", () => {
     expect(await seriesIn(logs)).toEqual(["error S1: 3 starts"]);
   });
 
-  test("are resolved once the server has stayed up for three of their intervals", async () => {
+  slowTest("are resolved once the server has stayed up for three of their intervals", async () => {
     expect(await seriesIn({ 1: loop, 3: leaderUntil(55) })).toEqual(["error S1: 4 starts"]);
     expect(await seriesIn({ 1: [...loop, works(65)], 3: leaderUntil(65) })).toEqual(["resolved S1: 4 starts"]);
   });
 
-  test.each([
+  sampleEach([
     ["before", [3000, 3010, 3020]],
     ["after", [day, day + 10, day + 20, day + 1800]],
   ])("are resolved as soon, although the server also started long %s them", async (_, times) => {

@@ -182,7 +182,7 @@ describe("a voter that has never answered", () => {
     expect(code).toBe(4);
   });
 
-  test.each([
+  sampleEach([
     [
       "the new ensemble has run for minutes",
       startWithout3("0x0", 0, [300, "Committing global session 0x100000a1b2c0000"]),

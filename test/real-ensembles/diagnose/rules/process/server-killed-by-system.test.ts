@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import type { Finding } from "../../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { cfg, logOf, refusedEntry } from "../../support/log-builder.ts";
 
 async function summariseFindings(text: string): Promise<string[]> {
@@ -139,7 +139,7 @@ test("a killed server explains why others cannot reach it", async () => {
   expect(await summariseFindings(`${describePodOutput("OOMKilled", "")}\n${log}`)).toEqual(["memory [2] 12 :4"]);
 });
 
-test.each([
+sampleEach([
   ["zk-0   0/1   ImagePullBackOff   0   14m", "image [1] null :1"],
   ["Error response from daemon: manifest for bitnami/zookeeper:3.8 not found: manifest unknown", "image [] null :1"],
   ["zk-2   0/1   CreateContainerConfigError   0   14m", "setup [3] null :1"],
@@ -152,7 +152,7 @@ test.each([
   expect(await summariseFindings(`${text}\n`)).toEqual([expected]);
 });
 
-test.each([
+sampleEach([
   ["zk-1   0/1   Evicted   0   3h", "evicted [2] null :1"],
   ["zk-2   1/1   Unknown   0   5d", "node [3] null :1"],
   ["  Process: 1822 ExecStart=/opt/zk/bin/zkServer.sh start (code=exited, status=203/EXEC)", "unit [] null :1"],
@@ -244,7 +244,7 @@ test("a container that was killed weeks ago is not reported", async () => {
   expect(await summariseFindings(row("6 months") + up)).toEqual([]);
 });
 
-test.each([
+sampleEach([
   ["docker-compose ps", "zoo2   /docker-entrypoint.sh zkSe ...   Exit 1    \n", "itself [2] null :1"],
   ["docker-compose ps, killed", "zoo2   /docker-entrypoint.sh zkSe ...   Exit 137  \n", "signal [2] null :1"],
   [
@@ -263,7 +263,7 @@ async function diagnosePodList(text: string): Promise<string> {
   return out.replace(/\s+/g, " ");
 }
 
-test("a list with one Deployment per server shows what is left of the ensemble", async () => {
+slowTest("a list with one Deployment per server shows what is left of the ensemble", async () => {
   const text = pods(
     "web-6d5f7c8b9d-x7k2p    1/1   Running            200   26h",
     "my-zk-1-8964b55b4-kf6hg 0/1   OOMKilled          177   26h",

@@ -244,7 +244,7 @@ testExplains("paused", "follower-silent", {
   ...serverLog(3, ...leads(0, 3), [300, "Unexpected exception causing shutdown while sock still open", readTimeout]),
 });
 
-test.each([
+sampleEach([
   [refusal, [10], []],
   [refusal, [10, 20], [{ cause: "unreachable", leader: 3, count: 2 }]],
   ["java.net.SocketTimeoutException: Read timed out", [10], [{ cause: "read-timeout" }]],
@@ -322,7 +322,7 @@ test("one loss of the leader is no pattern, even if another follower logs it twi
 const silent = finding("follower-silent", { ...onLeader, followers: [1], hosts: ["10.0.0.2"] });
 testWording(silent, ["10.0.0.2 上的跟随者"], { hosts: [] });
 
-test.each([
+sampleEach([
   [2, undefined],
   [3, true],
 ])("broken synchronizations are a loop from the third on: %i", async (count, expected) => {

@@ -8,7 +8,7 @@ import { diagnoseTexts } from "../../support/rule-tester.ts";
 const head = ["tickTime=2000", "initLimit=10", "syncLimit=5", "dataDir=/data", "clientPort=2181"];
 const file = (...lines: readonly string[]) => `${[...head, ...lines].join("\n")}\n`;
 
-test.each([
+sampleEach([
   ["three servers", cfg([1, 2, 3])],
   ["five servers, with gaps between the ids", cfg([1, 2, 5, 7, 9])],
   ["three voters and an observer", cfg([1, 2, 3], "server.4=zk4:2888:3888:observer")],

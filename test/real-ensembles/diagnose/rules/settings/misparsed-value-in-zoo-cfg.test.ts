@@ -2,7 +2,7 @@ import { describe, expect, test } from "vitest";
 import { readCompose } from "../../../../../src/core/formats/containers/compose-servers.ts";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
-import { slowTest } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -11,7 +11,7 @@ import { diagnoseTexts } from "../../support/rule-tester.ts";
 
 const three = cfg([1, 2, 3]);
 
-test.each([
+sampleEach([
   ["a comment after a number", three.replace("=2000", "=2000 # ms"), "misread-value", "2000 # ms"],
   ["a number with a unit", three.replace("initLimit=10", "initLimit=10s"), "misread-value", "10s"],
   ["a path in quotes", three.replace("=/data", '="/data"'), "misread-value", '"/data"'],

@@ -1,4 +1,5 @@
-import { expect, test } from "vitest";
+import { expect } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { configWith, lostLeaderEntry, threeServers } from "../../support/case-inputs.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
 import { finding, listed, testVariants, testWording } from "../../support/near-misses.ts";
@@ -39,7 +40,7 @@ testWording(finding("misread-key", { ...twoKeys, read: "ï»¿server.1" }), ["�
 });
 testWording(finding("misread-value", { ...twoKeys, want: "port" }), ["这几行的端口"], { keys: ["server.1"] });
 
-test.each([
+sampleEach([
   [[1, 3, 3], 2],
   [[0, 1, 1], 2],
   [[1, 5, 5], undefined],

@@ -1,6 +1,6 @@
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { logsOf } from "../../../replay/support/recordings.ts";
 import { composeFile, officialServices, serverLines } from "../../support/compose-builder.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
@@ -194,7 +194,7 @@ describe("with the logs of real servers", () => {
     ]);
   });
 
-  test("a missing key store of 3.10 is not blamed on the ciphers", async () => {
+  slowTest("a missing key store of 3.10 is not blamed on the ciphers", async () => {
     const { text } = await reportOf(readSpecialLogs("3.10-no-key-store"));
     expect(text).toContain("S1 cannot use its key store");
     expect(text).not.toContain("cipher");
@@ -211,7 +211,7 @@ test.each([
   expect(text).toContain("A server failed to start: Address unresolved: zk2:x.");
 });
 
-test.each([
+sampleEach([
   ["zk2:2888:3888;2181;2281", true],
   ["zk2:2888:3888;;2281", true],
   ["zk2:2888;2181;2281", false],

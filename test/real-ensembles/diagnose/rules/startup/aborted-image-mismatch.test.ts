@@ -1,14 +1,15 @@
 /** Tests a missing main class. The cause is the wrong archive or, in a container, possibly the wrong image. */
 
-import { expect, test } from "vitest";
+import { expect } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 
 const missingMainClass = "Error: Could not find or load main class org.apache.zookeeper.server.quorum.QuorumPeerMain\n";
 const chart = "$ kubectl logs zk-0\n+ exec java -cp '/apache-zookeeper-*/lib/*:/conf:' Main\n";
 const image = "$ kubectl get pod zk-0 -o yaml | grep image:\n  image: hub.example:5000/zookeeper:3.4.13\n";
 
-test.each([
+sampleEach([
   ["outside a container", `[root@zk1 ~]# zkServer.sh start-foreground\n${missingMainClass}`, undefined],
   [
     "the source archive in a container",

@@ -34,7 +34,7 @@ describe("containers on one host that use its address and published ports", () =
     expect(out).toContain("server.1=zk1:2888:3888;2181 server.2=zk2:2888:3888;2181 server.3=zk3:2888:3888;2181");
   });
 
-  test("can bind with the host network, but their client ports collide", async () => {
+  slowTest("can bind with the host network, but their client ports collide", async () => {
     expect((await diagnoseCompose({ "compose.yaml": stack("    network_mode: host\n") })).kinds).toEqual([
       "port-collision 1,2,3",
     ]);
@@ -51,7 +51,7 @@ describe("one compose file on each host", () => {
       ]),
     );
 
-  test("the fix uses 0.0.0.0, because the service name is the same everywhere", async () => {
+  slowTest("the fix uses 0.0.0.0, because the service name is the same everywhere", async () => {
     const { kinds, out } = await diagnoseCompose(files(() => places));
     expect(kinds).toEqual(["cannot-bind 1,2,3"]);
     expect(out).toMatch(/write\s+0\.0\.0\.0\s+for\s+the\s+container's\s+own\s+entry/);

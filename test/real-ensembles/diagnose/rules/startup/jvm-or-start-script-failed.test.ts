@@ -2,7 +2,7 @@
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { cfg, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -110,7 +110,7 @@ sampleEach([
   expect(await summariseFindings(`${line}\n`)).toEqual([expected]);
 });
 
-test("a script that cannot find zoo.cfg is reported, unless the server starts anyway", async () => {
+slowTest("a script that cannot find zoo.cfg is reported, unless the server starts anyway", async () => {
   const copied = "cp: cannot stat '/opt/zk/conf/zoo_sample.cfg': No such file or directory";
   const searched = "grep: /opt/zk/bin/../conf/zoo.cfg: No such file or directory";
   const answer = "Error contacting service. It is probably not running.";
@@ -189,7 +189,7 @@ describe("a rejected configuration", () => {
   });
 });
 
-test.each([
+sampleEach([
   ['zkServer.sh: 81: /opt/zk/bin/zkEnv.sh: Syntax error: "(" unexpected (expecting "fi")', "aborted shell :1"],
   ["Classpath is empty. Please build the project first e.g. by running './gradlew jar'", "aborted sources :1"],
   ["Error: JAVA_HOME is incorrectly set: C:\\Java\\jdk", "aborted no-java :1"],
@@ -224,7 +224,7 @@ test("several servers that cannot bind to other hosts' addresses are one finding
   expect(out).toMatch(/check\s+the\s+myid\s+files:\s+a\s+server\s+with\s+the\s+wrong\s+id/);
 });
 
-test.each([
+sampleEach([
   [
     "Error response from daemon: OCI runtime create failed: exec: executable file not found in $PATH",
     "aborted daemon :1",
@@ -237,7 +237,7 @@ test.each([
   expect(await summariseFindings(`${text}\n`)).toEqual([expected]);
 });
 
-test.each([
+sampleEach([
   ["java.io.FileNotFoundException: /conf/zoo.cfg (Is a directory)", "invalid-config folder :1"],
   ["java.io.FileNotFoundException: /conf/zoo.cfg (Permission denied)", "invalid-config unreadable :1"],
   ['java.lang.NumberFormatException: For input string: "tcp://10.96.0.12:2181"', "invalid-config service-link :1"],
@@ -256,7 +256,7 @@ test("an unavailable protocol family points to preferIPv4Stack", async () => {
   expect(out).toContain("preferIPv4Stack");
 });
 
-test.each([
+sampleEach([
   ['\\Java\\jre8"" was unexpected at this time.', "aborted quotes :1"],
   ["'java' is not recognized as an internal or external command,", "aborted no-java :1"],
   [
@@ -268,7 +268,7 @@ test.each([
   expect(await summariseFindings(`${line}\n`)).toEqual([expected]);
 });
 
-test("a startup error is a note once the server serves", async () => {
+slowTest("a startup error is a note once the server serves", async () => {
   const below = [
     "a.b.ConfigException: Error processing /zoo.cfg",
     "Caused by: a.b.SomeException: myid file is missing",
@@ -327,7 +327,7 @@ test("a missing myid file in /tmp is blamed on the cleanup of /tmp", async () =>
   expect((await missing("/data/zk")).out).not.toContain("/tmp");
 });
 
-test("a log that ends during startup is reported if the other logs continue", async () => {
+slowTest("a log that ends during startup is reported if the other logs continue", async () => {
   const starts = logOf(1, [0, "Starting quorum peer, myid=1"], [1, "zookeeper.snapshot.trust.empty : false"]);
   const serves = (sid: number, last: number) =>
     logOf(
@@ -361,7 +361,7 @@ test("a log that ends during startup is reported if the other logs continue", as
   expect(await outputOf()).not.toContain("did not finish starting");
 });
 
-test("the fix names the program that now has the process id from the pid file", async () => {
+slowTest("the fix names the program that now has the process id from the pid file", async () => {
   const start = "[root@zk1 ~]# zkServer.sh start\nStarting zookeeper ... already running as process 812.\n";
   const rows = {
     ps: "[root@zk1 ~]# ps -ef | grep 812\nroot   812     1  0 Jun23 ?   00:01:10 /usr/bin/python2 -Es /usr/sbin/tuned -l\n",

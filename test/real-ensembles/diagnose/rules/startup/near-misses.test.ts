@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import {
   configWith,
   followerEntries,
@@ -150,7 +151,7 @@ const standaloneLog = logOf(1, [
   "Either no config or no quorum defined in config, running in standalone mode",
 ]).replace("myid:1", "myid:");
 
-test.each([
+sampleEach([
   ["zookeeper", 3, true],
   ["zookeeper", 1, false],
   ["kafka", 3, false],

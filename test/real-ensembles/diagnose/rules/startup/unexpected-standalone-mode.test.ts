@@ -3,7 +3,7 @@
 import { describe, expect, test } from "vitest";
 import type { Diagnosis } from "../../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
 import { run } from "../../../../cli/fake-io.ts";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { sampleEach, slowTest } from "../../../../support/tiers.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
 import { diagnoseFiles } from "../../support/test-rule.ts";
 
@@ -24,7 +24,7 @@ async function diagnoseWithStandaloneLog(otherFiles: Record<string, string>, pat
 const containers = (image: string, variables: (id: number) => string) =>
   [1, 2, 3].map((id) => `docker run -d --name zoo${id} ${variables(id)} ${image}\n`).join("");
 
-test("one variable per server is reported, because no image reads such variables", async () => {
+slowTest("one variable per server is reported, because no image reads such variables", async () => {
   const places = [1, 2, 3].map((id) => `10.1.0.${id}:2888:3888`);
   const own = (prefix: string) => places.map((place, at) => `-e ${prefix}_SERVER_${at + 1}=${place}`).join(" ");
   const confluents = containers(
@@ -44,7 +44,7 @@ test("one variable per server is reported, because no image reads such variables
   });
 });
 
-test("numbered containers without a server list are reported", async () => {
+slowTest("numbered containers without a server list are reported", async () => {
   const bare = { kind: "no-server-list", hosts: ["zoo1", "zoo2", "zoo3"] };
   expect(
     await diagnoseWithStandaloneLog({ "run.sh": containers("zookeeper:3.8", (id) => `-e ZOO_MY_ID=${id}`) }),
@@ -70,7 +70,7 @@ sampleEach([
   });
 });
 
-test.each([
+sampleEach([
   ["server.properties", "broker.id=1\nzookeeper.connect=zk1:2181,zk2:2181,zk3:2181/kafka\n"],
   ["app.log", "Initiating client connection, connectString=zk1:2181,zk2:2181,zk3:2181 sessionTimeout=30000\n"],
   [
@@ -101,7 +101,7 @@ test("a deliberately standalone server is not a problem", async () => {
   expect(await diagnoseWithStandaloneLog({ "run.sh": one, "server.properties": broker })).toMatchObject({ code: 0 });
 });
 
-test.each([
+sampleEach([
   ["one after another in one folder", "logs/zookeeper.out", 30, "ash", "note"],
   ["at the same time", "logs/zookeeper.out", 5, "ash", "error"],
   ["in different folders", "other/zookeeper.out", 30, "ash", "error"],

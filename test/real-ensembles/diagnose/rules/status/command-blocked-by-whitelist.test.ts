@@ -37,7 +37,7 @@ test("a question about the whitelist is not a refusal", async () => {
   expect((await diagnoseInput({ "a.txt": "Do I need 4lw.commands.whitelist=mntr for stat?\n" })).findings).toEqual([]);
 });
 
-test.each([
+sampleEach([
   ["ruok", "error", true],
   ["mntr", "warning", false],
 ])("a refused %s in a server that restarts often has the severity %s", async (command, severity, probed) => {

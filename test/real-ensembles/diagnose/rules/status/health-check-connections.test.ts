@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -69,7 +70,7 @@ describe.each([
       [900, `******* GOODBYE /${host}:40000 ********`],
     );
 
-  test.each([0, 1])("changes nothing for follower S%i if the connection never sent an id", async (follower) => {
+  sampleEach([0, 1])("changes nothing for follower S%i if the connection never sent an id", async (follower) => {
     const { service } = await diagnoseTexts({ "zk2.log": leadsWith(follower) });
     const diagnosis = await diagnoseTexts({ "zk2.log": leadsWith(follower) + timesOut("10.0.0.9", readIn(472)) });
     expect(diagnosis).toMatchObject({ verdict: { kind: "healthy" }, findings: [], service });

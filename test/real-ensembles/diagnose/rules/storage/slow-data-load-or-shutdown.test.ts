@@ -1,6 +1,7 @@
 /** Tests servers that stall for minutes, followers that a leader loses, and the detection of which timeout expired. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
+import { sampleEach } from "../../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -23,7 +24,7 @@ describe("a server that stalls", () => {
     expect(found[0]).toMatchObject({ sids: [3], ms: 240_000, dataMs, left: true });
   });
 
-  test.each([
+  sampleEach([
     ["1200345 txns loaded in 95000 ms"],
     ["Snapshot taken in 95000 ms"],
     ["Snapshot loaded in 95000 ms, highest zxid is 0x100000001, digest is 1371985504"],

@@ -1,6 +1,6 @@
 /** Compares each sentence about a zxid such as 1:0 with the raw trace. */
-import { expect } from "vitest";
-import { sample, slowTest } from "../../support/tiers.ts";
+import { expect, test } from "vitest";
+import { sample } from "../../support/tiers.ts";
 import { readSids, runOnPage, traceOf } from "./engine.ts";
 import { type Lesson, randomLesson } from "./random-lesson.ts";
 
@@ -10,7 +10,7 @@ const kept = /S(\d) led epoch (\d+) and did not crash/g;
 
 const seeds = Array.from({ length: 30 }, (_, seed) => seed + 1);
 
-slowTest("what a random lesson says about a zxid such as 1:0 has happened", () => {
+test("what a random lesson says about a zxid such as 1:0 has happened", () => {
   const deserted = { servers: 3, steps: [{ start: [1, 2, 3] }, { fail: [1, 2] }] };
   const lessons = sample(seeds, 10).map((seed) => randomLesson(seed, { splits: true }));
   const notes = [deserted, ...lessons].flatMap(checkNotes).join();

@@ -2,7 +2,7 @@
  * Tests that the election table, both explanations, the list of elections and `diagnose` never disagree about the
  * leader.
  */
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { hasElectionLine } from "../../real-ensembles/logs/support/election-line.ts";
 import { recorded } from "../../real-ensembles/replay/support/trace-logs.ts";
@@ -62,12 +62,12 @@ slowTest.each(sample(recorded))(
   },
 );
 
-slowTest("followers whose logs begin after the election do not count against the leader's quorum", async () => {
+test("followers whose logs begin after the election do not count against the leader's quorum", async () => {
   const cuts = listShortenedVersions("leader-crash").filter(({ name }) => name.endsWith("even logs cut"));
   expect(await Promise.all(cuts.map(collectVerdicts))).toMatchObject([{ table: 5, explain: 5 }]);
 });
 
-slowTest("all commands name the leader in the last 200 lines of each log", async () => {
+test("all commands name the leader in the last 200 lines of each log", async () => {
   const tails = listShortenedVersions("leader-crash").filter(({ name }) => name.endsWith("last 200 lines"));
   const verdicts = await Promise.all(tails.map(collectVerdicts));
   expect(verdicts).toEqual([{ table: 5, explain: 5, diagnose: 5, json: 5, list: 5 }]);

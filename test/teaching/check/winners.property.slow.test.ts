@@ -1,5 +1,5 @@
 import fc from "fast-check";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
@@ -8,7 +8,7 @@ import { resolveCluster } from "../../../src/library/scenario.ts";
 import { type CheckResult, checkElection } from "../../../src/teaching/check/check-election.ts";
 import { runOf } from "../../core/simulation/arbitrary.ts";
 import { property } from "../../support/property-runs.ts";
-import { isQuickTier, sampleRuns, slowTest } from "../../support/tiers.ts";
+import { isQuickTier, sampleRuns } from "../../support/tiers.ts";
 
 /** The limit only saves time: a search that ends below it is the same as the default search. */
 function checkIfPossible(cluster: Cluster): CheckResult | undefined {
@@ -36,7 +36,7 @@ const seedOfRareWinner = 66;
 const anyCluster = runOf({ maxSteps: 5 }).map(({ cluster }) => cluster);
 const clusters = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.nat(1000).map(withJitter));
 
-slowTest("the winners of a complete search include the leader of every simulated run", property, () => {
+test("the winners of a complete search include the leader of every simulated run", property, () => {
   let compared = 0;
   fc.assert(
     fc.property(clusters, (cluster) => {

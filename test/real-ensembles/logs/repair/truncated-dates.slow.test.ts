@@ -1,9 +1,8 @@
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { slowTest } from "../../../support/tiers.ts";
 import { recordings } from "../support/recordings.ts";
 
-slowTest("a log copied without its first characters is read like the original", async () => {
+test("a log copied without its first characters is read like the original", async () => {
   const logs = recordings.find(({ name }) => name === "no-quorum")?.logs ?? [];
   const outputOf = async (length: number) => {
     const files = Object.fromEntries(logs.map(({ file, text }) => [file, text.slice(length)]));

@@ -2,9 +2,9 @@
  * Tests that logs with timestamps in whole seconds give the same elections as with milliseconds. Within a second,
  * events are ordered by cause and effect.
  */
-import { describe, expect } from "vitest";
+import { describe, expect, test } from "vitest";
 import type { ElectionSummary } from "../../../src/real-ensembles/logs/election-summary.ts";
-import { sample, slowTest } from "../../support/tiers.ts";
+import { sample } from "../../support/tiers.ts";
 import { configOf, type Logs, logsOf, recorded, traceLogs } from "./support/trace-logs.ts";
 
 const inSeconds = (logs: Logs): Logs =>
@@ -24,7 +24,7 @@ function describeElection({ outcome, looking }: ElectionSummary): string {
 }
 
 describe.each(sample(recorded))("%s", (name) => {
-  slowTest("whole-second timestamps give the same elections", async () => {
+  test("whole-second timestamps give the same elections", async () => {
     const elections = async (logs: Logs) => (await traceLogs(logs, { config: configOf(name) })).elections;
     const [exact, coarse] = [await elections(logsOf(name)), await elections(inSeconds(logsOf(name)))];
     const leaders = (all: readonly ElectionSummary[]) =>

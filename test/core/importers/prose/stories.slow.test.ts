@@ -1,9 +1,9 @@
 import fc from "fast-check";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
 import { InputError, readScenario } from "../../../../src/index.ts";
 import { seededBy } from "../../../support/property-runs.ts";
-import { sampleRuns, slowTest } from "../../../support/tiers.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
 import { type Story, stories } from "./stories.ts";
 
 async function read(text: string): Promise<Cluster | InputError> {
@@ -51,7 +51,7 @@ function factsOfHint({ message }: InputError): string[] {
   return [...facts.filter((fact) => !fact.endsWith("-")), ...numberSteps(steps)];
 }
 
-slowTest("a story runs as it is told, or is refused", async () => {
+test("a story runs as it is told, or is refused", async () => {
   const sample = fc.sample(stories(false), { ...seededBy("stories"), ...sampleRuns(1000) });
   let runCount = 0;
   for (const story of sample) {
@@ -66,7 +66,7 @@ slowTest("a story runs as it is told, or is refused", async () => {
   expect(runCount / sample.length).toBeGreaterThan(0.6);
 });
 
-slowTest("a refusal keeps most of what the story told before its unclear clause, and nothing else", async () => {
+test("a refusal keeps most of what the story told before its unclear clause, and nothing else", async () => {
   const sample = fc.sample(stories(true), { ...seededBy("unclear stories"), ...sampleRuns(500) });
   let keptShares = 0;
   for (const story of sample) {

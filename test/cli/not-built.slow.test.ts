@@ -2,10 +2,9 @@ import { spawnSync } from "node:child_process";
 import { cpSync, mkdtempSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { expect } from "vitest";
-import { slowTest } from "../support/tiers.ts";
+import { expect, test } from "vitest";
 
-slowTest("a clone in which nothing was installed says what to run", () => {
+test("a clone in which nothing was installed says what to run", () => {
   const folder = mkdtempSync(join(tmpdir(), "zk-elect-clone-"));
   try {
     cpSync(join(import.meta.dirname, "../../bin"), join(folder, "bin"), { recursive: true });

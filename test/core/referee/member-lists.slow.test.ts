@@ -1,7 +1,7 @@
 /** Checks random runs with differing member lists, and their views, against the events and the simulated disks. */
 
 import fc from "fast-check";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { buildResult } from "../../../src/core/simulation/result.ts";
 import { runStep } from "../../../src/core/simulation/simulate.ts";
@@ -15,7 +15,7 @@ import { pairZxid } from "../../../src/core/zxid.ts";
 import { explain, table } from "../../../src/library/explain.ts";
 import { resolveCluster } from "../../../src/library/scenario.ts";
 import { property } from "../../support/property-runs.ts";
-import { sampleRuns, slowTest } from "../../support/tiers.ts";
+import { sampleRuns } from "../../support/tiers.ts";
 import { resizeScenarios } from "../scenario/zookeeper-scenarios.ts";
 
 const all = [1, 2, 3, 4, 5];
@@ -183,7 +183,7 @@ async function judge(cluster: Cluster): Promise<string[]> {
   return [...(split?.bothCommit ? ["both"] : []), ...missing.map(({ kind }) => kind)];
 }
 
-slowTest("each quorum is one of the server's own list, and every lost write is reported", property, async () => {
+test("each quorum is one of the server's own list, and every lost write is reported", property, async () => {
   const seen = new Set<string>();
   await fc.assert(
     fc.asyncProperty(scenarios, async (cluster) => {

@@ -1,7 +1,6 @@
 import fc from "fast-check";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { runs } from "../../../support/property-runs.ts";
-import { slowTest } from "../../../support/tiers.ts";
 import { type LogEntry, logOf } from "../support/log-builder.ts";
 import { diagnoseTexts } from "../support/rule-tester.ts";
 
@@ -15,7 +14,7 @@ const failsToFollow = (leader: number, attempt: number): LogEntry[] => [
   ],
 ];
 
-slowTest("the period covers every counted failure to follow, and the quote names the latest leader", async () => {
+test("the period covers every counted failure to follow, and the quote names the latest leader", async () => {
   const leadersInTurn = fc.array(fc.constantFrom(2, 3), { minLength: 2, maxLength: 5 });
   const law = fc.asyncProperty(leadersInTurn, async (leaders) => {
     const log = logOf(1, ...leaders.flatMap(failsToFollow), [leaders.length * 10, "LOOKING"]);

@@ -1,12 +1,12 @@
 import fc from "fast-check";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { QuorumVerifier } from "../../../src/core/election/quorum.ts";
 import { normalize } from "../../../src/core/scenario/normalize/normalize.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import type { StatusDocument } from "../../../src/real-ensembles/status/json-types.ts";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../support/property-runs.ts";
-import { isQuickTier, sampleRuns, slowTest } from "../../support/tiers.ts";
+import { isQuickTier, sampleRuns } from "../../support/tiers.ts";
 import { fakeNetwork } from "./recorded-servers.ts";
 import { configOf, hostsOf, type TrueEnsemble, type TrueServer } from "./true-ensembles.ts";
 
@@ -109,7 +109,7 @@ async function askStatus(ensemble: TrueEnsemble, { drawn, source, byAddress }: C
   return { code, ...(JSON.parse(out) as StatusDocument) };
 }
 
-slowTest("every answer without a doubt agrees with a simulation of the true ensemble", property, async () => {
+test("every answer without a doubt agrees with a simulation of the true ensemble", property, async () => {
   const seen = new Set<string>();
   const agrees = fc.asyncProperty(drawnCase, async (given) => {
     const ensemble = buildEnsemble(given);
@@ -166,7 +166,7 @@ const drawnResize = fc.record({
   allowsMntr: fc.boolean(),
 });
 
-slowTest(
+test(
   "with an old and a new zoo.cfg in either order, exit code 0 is never followed by an outage",
   property,
   async () => {
