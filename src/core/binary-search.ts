@@ -1,3 +1,5 @@
+// A transaction log gains a range with each epoch, so code that runs for every step finds its range with this search.
+
 /** Counts the items at the start of a list that pass `test`. No later item may pass once one has failed. */
 export function countLeading<T>(items: readonly T[], test: (item: T) => boolean): number {
   let low = 0;

@@ -1,3 +1,5 @@
+// A line that differs only in its time reuses the earlier result. So a pattern must depend on nothing but its line.
+
 import { daysFromCivil } from "../time/time-zone.ts";
 import type { ParsedLine } from "./line-parser.ts";
 import type { FoundLine } from "./line-scanner.ts";
