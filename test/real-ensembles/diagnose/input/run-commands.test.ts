@@ -62,7 +62,7 @@ sampleEach([
   expect([result.code, result.out.includes("[myid-missing]")]).toEqual([code, code === 1]);
 });
 
-sampleEach([
+test.each([
   ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg", false],
   ["/srv/zoo.cfg:/conf/zoo.cfg", "type=bind,src=/srv/zoo.cfg,destination=/conf/zoo.cfg", false],
   ["/srv/zk:/conf:ro", "type=bind,target=/conf,source=/srv/zk,readonly", false],
