@@ -220,13 +220,17 @@ sampleEach([
   "5台服务器，5号是leader，5号宕机，又有一台宕机，谁是leader？",
   "5台服务器，5号是leader，5号宕机，4号先宕机，谁是leader？",
   "5台服务器，从5号开始依次启动，谁是leader？",
-  "5台服务器，启动了3台，谁是leader？",
   "三台服务器，1号启动之前2号已经启动，谁是leader？",
   "三台服务器，3号是leader，3号无响应，谁是leader？",
   "三台服务器，3号是leader，3号或2号宕机，谁是leader？",
   "5台服务器，3号是leader，3号宕机，4号的zxid比5号大，谁是leader？",
 ])("a text is rejected if an event, number, negation or order in it is not understood: %s", async (text) => {
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
+});
+
+test("a count of started servers is refused, with the advice to name them", async () => {
+  const problems = await problemsOf("5台服务器，启动了3台，谁是leader？", "f");
+  expect(problems).toEqual([expect.stringContaining("name each server")]);
 });
 
 test("a zxid written as epoch:counter keeps its epoch", async () => {
