@@ -10,8 +10,14 @@ slowTest("a serialized cluster reads back unchanged, as JSON and as YAML", async
   await fc.assert(
     fc.asyncProperty(cluster, async (original) => {
       const description = serializeCluster(original);
-      expect(await read(JSON.stringify(description), "described.json")).toEqual(original);
-      expect(await read(stringify(description), "described.yaml")).toEqual(original);
+      const fromJson = await read(JSON.stringify(description), "described.json");
+      // Reading adds an empty `assumed` where a stated epoch matters. The generated clusters lack it.
+      const servers = fromJson.servers.map(({ assumed, ...server }) =>
+        assumed?.length ? { ...server, assumed } : server,
+      );
+      expect({ ...fromJson, servers }).toEqual(original);
+      expect(await read(stringify(description), "described.yaml")).toEqual(fromJson);
+      expect(await read(JSON.stringify(serializeCluster(fromJson)), "again.json")).toEqual(fromJson);
     }),
   );
 });
