@@ -106,7 +106,7 @@ describe("YAML that looks like a list of servers", () => {
   });
 });
 
-const title = "Five servers lose their leader and one follower, and the three others elect again";
+const title = "Three servers lose their leader, and the two others elect again before the old leader is back";
 const scenario = {
   title,
   servers: [8, 9, 7].map((counter, at) => ({ sid: at + 1, zxid: `0x10000000${counter}`, epoch: 1 })),

@@ -1,8 +1,9 @@
 /** A title or a comment is obeyed if it is understood. Otherwise a notice quotes it, while other text would be refused. */
 
 import { InputError, orRefusal } from "../../errors/input-error.ts";
-import type { Description } from "../../scenario/model/description.ts";
+import { type Description, fieldsOf, sidsIn } from "../../scenario/model/description.ts";
 import { addUnreadText, type UnreadText } from "../../scenario/model/import-notice.ts";
+import { readSentence } from "../prose/sentences.ts";
 import { splitProseFromList } from "../prose/separate-server-list.ts";
 import { isAboveTable, isTitle, type Line } from "./lines.ts";
 
@@ -35,8 +36,10 @@ export function skipUnclearLines(
     }
     if (result instanceof InputError) throw result;
     // Where a free-form list begins is known only now.
-    const misplaced = [...titleErrors].findLast(([{ number }]) => !isAboveTable(number, result?.tableLines));
-    if (misplaced) throw misplaced[1];
+    const needed = [...titleErrors].findLast(
+      ([title]) => !result || !isAboveTable(title.number, result.tableLines) || countsMoreServers(title, result),
+    );
+    if (needed) throw needed[1];
     const quoted = [...lines.filter((line) => skipped.has(line) && !titleErrors.has(line)), ...titleErrors.keys()];
     return result && { ...result, notices: addUnreadText(result.notices, quoted.map(toUnreadText)) };
   }
@@ -57,6 +60,12 @@ function findBlamedTitle(result: Result, suspects: readonly Line[]): Line | unde
   const [first] = result instanceof InputError ? result.faults : [];
   if (!first || !sentenceErrors.has(first.fault[0])) return undefined;
   return suspects.find(({ kind, number, text }) => kind === "above" && number === first.line && isTitle(text.trim()));
+}
+
+/** The title then states the size, and the list has only the survivors. */
+function countsMoreServers({ text }: Line, list: Description): boolean {
+  const { counts } = readSentence({ text: text.normalize("NFKC"), at: 0 }).parsed;
+  return counts.some(({ value = 0 }) => value > sidsIn(fieldsOf(list)).length);
 }
 
 function hasUnknownWords({ text }: Line): boolean {

@@ -168,6 +168,32 @@ test.each(["Leader crashes.", "Kill leader.", "Leader宕机。"])("%s is a sente
   expect(await flagsOf(`${opening} Three servers, S3 is the leader.`)).toBe("--servers 3 --leader 3 --fail 3");
 });
 
+test.each([
+  ["Leader crashes", "--fail 3"],
+  ["# Leader crashes", "--fail 3"],
+  ["Kill the leader", "--fail 3"],
+  ["Leader宕机", "--fail 3"],
+  ["Leader crashes and restarts", "--fail 3 --restart 3"],
+  ["Leader crash", ""],
+  ["Leader當機與重啟", ""],
+])("an opening line with a verb gives its steps, and one with only nouns is a title: %s", async (opening, steps) => {
+  expect(await flagsOf(`${opening}\nThree servers. S3 is the leader.`)).toBe(`--servers 3 --leader 3 ${steps}`.trim());
+});
+
+test.each([
+  "Leader crash: N servers",
+  "Failover drill with N nodes",
+  "N节点集群故障演练",
+])("an unclear title is skipped only if it counts no more servers than the table has: %s", async (title) => {
+  const simulate = (count: string) => run(["simulate", "-"], { stdin: `${title.replace("N", count)}\n${table}` });
+  expect(await simulate("3")).toMatchObject({ code: 0, err: expect.stringContaining("ignoring the title") });
+  expect(await simulate("5")).toMatchObject({ code: 2, err: expect.stringContaining(title.replace("N", "5")) });
+});
+
+test.each(["实例", "副本", "进程", "容器"])("5个%s is a size", async (noun) => {
+  expect(await flagsOf(`5个${noun}，3号是leader，进程挂了`)).toBe("--servers 5 --leader 3 --fail 3");
+});
+
 test("a title with a full stop is refused, because it may tell the first steps", async () => {
   const [problem] = await problemsOf("Leader crash and restart. Three servers. S3 is the leader.", "f");
   expect(problem).toContain('"Leader crash and restart." is not understood');
