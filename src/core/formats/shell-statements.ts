@@ -54,7 +54,7 @@ export function functionName([head, brace]: Statement): string | undefined {
   return isFunction ? head?.words.at(-1)?.text : undefined;
 }
 
-/** Of a function or a `for` loop. */
+/** The statement must be a function or a `for` loop. */
 export const bodyOf = (statement: Statement) => statement.slice(2, -1);
 
 /** The arms of `case` without their patterns, of which only one runs. Any other statement is one arm. */

@@ -7,7 +7,7 @@ import * as jschardet from "jschardet";
 import { concatBytes, withMinFirstChunk } from "./byte-chunks.ts";
 
 const fileEncodings = ["gb18030", "big5", "windows-1252"];
-/** A log has few Chinese words, which the detector would take for Western text. */
+/** A log has few Chinese words, so the detector would read it as Western text. */
 const logEncodings = ["gb18030", "big5", "utf-8"];
 
 /** In bytes. */
@@ -92,7 +92,7 @@ function isUtf8(bytes: Uint8Array, options?: { stream: boolean }): boolean {
 const wordBytes = /(?:[\x81-\xfe]\d[\x81-\xfe]\d|[\x40-\xff])+/g;
 
 /**
- * The detector sees only the words that are not ASCII, and each word once. It would take a Chinese word for Western
+ * The detector sees only the words that are not ASCII, and each word once. It would read a Chinese word as Western
  * text if much ASCII surrounded it, or if it were repeated.
  */
 function guessEncoding(bytes: Uint8Array, candidates: readonly string[]): string {

@@ -6,7 +6,7 @@ import type { Ballot, CastVoteRegistry } from "./cast-votes.ts";
 
 /** Shared by the replicas of all servers. */
 export interface ReplayContext {
-  /** What `MemberLists` tells the replicas. */
+  /** `MemberLists` sets these for the replicas. */
   readonly lists: {
     readonly verifier: QuorumVerifier;
     readonly areGuessed: boolean;

@@ -11,7 +11,7 @@ import { maxReorderMs } from "./order.ts";
  */
 export class Doubts {
   readonly lostLeaders = new LostLeaders();
-  /** These servers may have stopped together, or may still work. A sign of life from one ends the doubt. */
+  /** These servers may have stopped together, or may still work. The doubt ends once one is seen to run. */
   unresponsive: readonly number[] = [];
   readonly #logged: ReadonlySet<number>;
   readonly #departures: ReadonlyMap<LogRecord, number>;

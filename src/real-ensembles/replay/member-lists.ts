@@ -7,7 +7,7 @@ import type { MemberChange } from "../logs/membership/reconfiguration-history.ts
 import type { LogRecord } from "../logs/records.ts";
 import { ListChanges } from "./list-changes.ts";
 
-/** Who votes at the current point of a replay: in the ensemble, and in each server's own list. */
+/** The voters at the current point of a replay: in the ensemble, and in each server's own list. */
 export class MemberLists {
   /** All past, present and future members, each with its current role. */
   members: readonly Member[];

@@ -6,7 +6,7 @@ import type { ExplainMessages } from "./messages.en.ts";
 import { describeWinner } from "./result.ts";
 
 /**
- * The opening of `explain --election N`: who looked for a leader, and what came of it. The logs go on after the
+ * The opening of `explain --election N`: who looked for a leader, and the result. The logs continue after the
  * election, so this replaces the answer, which says who leads at the end of the trace. Only an open election keeps it.
  */
 export function describeLoggedElection(

@@ -56,7 +56,7 @@ function listContainers({ file, inputs }: InputFile, all: readonly InputFile[]):
   });
 }
 
-/** Two mounts get the same text only if they are certainly the same folder. Empty if that cannot be told. */
+/** Two mounts get the same text only if they are certainly the same folder. Empty if the folder is unknown. */
 function locate({ type, source }: Mount, origin: Origin): string {
   if (source === "") return "";
   if (type === "volume") return `volume ${source}`;

@@ -52,7 +52,7 @@ const senses = {
   them: /^(?:them|它们)$/,
   /** 都 may mean only the servers that were just named, unlike 全部. */
   thoseNamed: /^[都均]$/,
-  /** Unknown to the tokenizer, but usual beside a vote: "a new election begins", `投自己一票`, `重新选主`. */
+  /** Unknown to the tokenizer, but usual next to a vote: "a new election begins", `投自己一票`, `重新选主`. */
   voting: /^(?:new|each|begins|describe|[投选主发次重新进入一两二三四五])$/,
   with: /^[与跟]$/,
 } as const;
