@@ -10,7 +10,7 @@ const statesOf = (text = "") => tableOf(text)?.replace(/^ +(?:zxid|epoch) .*\n/g
 
 const toResult = ["99", ""];
 
-slowTest("typing start 1 to start 5 gives the articles' table of a first start", async () => {
+test("typing start 1 to start 5 gives the articles' table of a first start", async () => {
   const starts = [1, 2, 3, 4, 5].map((sid) => `start ${sid}`);
   const screens = await typeLines("simulate --servers 5 --play", [...starts, ...toResult]);
   expect(statesOf(screens.at(-2))).toBe(tableOf((await run(["simulate", "five-server-cold-start"])).out));

@@ -2,11 +2,11 @@
 import { cpSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { afterAll, expect } from "vitest";
+import { afterAll, expect, test } from "vitest";
 import { groupBy } from "../../../src/core/lists.ts";
 import { argumentsOf, run, runIn } from "../../cli/fake-io.ts";
 import { fakeNetwork, healthy } from "../../real-ensembles/status/recorded-servers.ts";
-import { sample, sampleEach } from "../../support/tiers.ts";
+import { sample } from "../../support/tiers.ts";
 
 const frozen = join(import.meta.dirname, "frozen");
 const folder = mkdtempSync(join(tmpdir(), "zk-elect-released-"));
@@ -54,7 +54,7 @@ function valueAt(document: unknown, path: string): unknown {
 /** The quick tier runs a few calls of each command. */
 const sampled = groupBy(calls, ({ command }) => command.split(" ")[0]).flatMap((ofCommand) => sample(ofCommand));
 
-sampleEach(sampled.map((call) => [call.command, call] as const))("zk-elect %s", async (command, call) => {
+test.each(sampled.map((call) => [call.command, call] as const))("zk-elect %s", async (command, call) => {
   const { code, out, err } = await runCommand(command);
   expect(code, err).toBe(call.code);
   for (const text of call.texts) expect(out + err).toContain(text);
