@@ -88,7 +88,7 @@ sampleEach<[string, RegExp, Files, string[]]>([
 describe("the members", () => {
   const differing = { "zk1/zoo.cfg": zooCfg, "zk2/zoo.cfg": zooCfg, "zk3/zoo.cfg": cfg([1, 2, 3, 4]) };
 
-  sampleEach<[string, Files, ScenarioFlags, number, unknown]>([
+  test.each<[string, Files, ScenarioFlags, number, unknown]>([
     ["the directories", { "zoo_sample.cfg": zooCfg }, {}, 2, "assumed"],
     ["equal configurations", { "zk1/zoo.cfg": zooCfg, "zk2/zoo.cfg": zooCfg }, {}, 3, { file: "./zk1/zoo.cfg" }],
     [

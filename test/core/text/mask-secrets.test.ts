@@ -1,8 +1,7 @@
 import { expect, test } from "vitest";
 import { createExcerptMasker, maskSecrets, maskSecretsIn } from "../../../src/core/text/mask-secrets.ts";
-import { sampleEach } from "../../support/tiers.ts";
 
-sampleEach([
+test.each([
   ["ssl.keyStore.password=two words", "ssl.keyStore.password=***"],
   ["ssl.keyStore.password two words\r\na=1", "ssl.keyStore.password ***\r\na=1"],
   ["ssl.keyStore.password=one\\\n  two\na=1", "ssl.keyStore.password=***\n  ***\na=1"],

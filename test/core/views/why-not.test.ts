@@ -17,6 +17,15 @@ async function ask(flags: string): Promise<string> {
 
 const stays = "A leader stays until it fails or loses its majority.";
 
+test("the step of an election is named only if the server failed in another step", async () => {
+  expect(await ask("--servers 5 --leader 3 --fail 5 --fail 3 --why-not 5")).toBe(
+    "S5 is down: it failed in step 1. S4 was elected without it in step 2. If S5 started now, S4 would stay the leader. S5 would have won if it had not failed.",
+  );
+  expect(await ask("--servers 3 --leader 3 --write 1 --fail 3 --why-not 3")).toContain(
+    "failed in step 2. S2 was elected without it. If",
+  );
+});
+
 sampleEach([
   [
     "--servers 3 --leader 3 --fail 3 --fail 2 --why-not 3",
@@ -25,10 +34,6 @@ sampleEach([
   [
     "--servers 3 --leader 3 --fail 3 --fail 2 --why-not 3 --lang zh-CN",
     /^S3 不在线：它曾是 Leader，但在第 1 步宕机。没有 Leader.*如果现在启动 S3，S1 会当选。 假如当初 S3 没有宕机，S3 本来会继续担任 Leader。$/,
-  ],
-  [
-    "--servers 5 --leader 3 --fail 5 --fail 3 --why-not 5",
-    "S5 is down: it failed in step 1. S4 was elected without it in step 2. If S5 started now, S4 would stay the leader. S5 would have won if it had not failed.",
   ],
   [
     "--servers 3 --leader 3 --fail 3 --restart 3 --why-not 3",

@@ -47,7 +47,7 @@ sampleEach<Case<object[]>>([
   ).toMatchObject(expected);
 });
 
-sampleEach<Case<object>>([
+test.each<Case<object>>([
   ["two lines in one role", ["LEADING", noQuorum, 5, noQuorum], { failed: 1 }],
   [
     "an epoch timeout, in both forms",
