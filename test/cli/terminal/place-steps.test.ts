@@ -13,8 +13,6 @@ sampleEach([
   ["", "2", "fail 1", "five-server-restart --then --fail 1"],
   ["--servers 5 --start 1,2,3,4,5", "3", "start 5", "--servers 5 --start 1,2 --then --start 5"],
   ["--start 1,2,3", "1", "start 3", "--servers 3 --start 1 --then --start 3"],
-  ["--start 1,2,3,4,5", "1", "start 5", "--servers 5 --start 1 --then --start 5"],
-  ["--servers 2,4,6 --leader 6", "1", "fail 2", "--servers 2,4,6 --leader 6 --then --fail 2"],
   ["five-server-cold-start", "6", "fail 1", "five-server-cold-start --start 1,2,3 --then --fail 1"],
   [
     "--servers 3 --leader 3 --stop leader --stop 1",
@@ -32,6 +30,13 @@ sampleEach([
   const screens = await typeLines(`simulate ${scenario} --play`.replace("  ", " "), [row, step]);
   expect(commandIn(screens)).toBe(`zk-elect simulate ${expected}`);
   expect(screens[2]).not.toContain("waits");
+});
+
+test.each([
+  ["--start 1,2,3,4,5", "1", "start 5", "--servers 5 --start 1 --then --start 5"],
+  ["--servers 2,4,6 --leader 6", "1", "fail 2", "--servers 2,4,6 --leader 6 --then --fail 2"],
+])("in simulate %s, at row %s, %s keeps the servers: %s", async (scenario, row, step, expected) => {
+  expect(commandIn(await typeLines(`simulate ${scenario} --play`, [row, step]))).toBe(`zk-elect simulate ${expected}`);
 });
 
 slowTest("a line says which steps are dropped, and undo brings them back", async () => {

@@ -57,7 +57,7 @@ test("the run that shows a loss of data names it", async () => {
   expect(out).toContain(`${program} simulate one-wiped --start`);
 });
 
-sampleEach([
+test.each([
   [false, "'a 1'"],
   [true, '"a 1"'],
 ])("the error about several ensembles names it, and quotes for the shell (Windows: %s)", async (isWindows, folder) => {

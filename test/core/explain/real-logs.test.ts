@@ -192,7 +192,7 @@ describe("a majority that agrees but has not decided", () => {
       ...later,
     );
 
-  sampleEach([
+  test.each([
     [
       "waits for a better vote",
       log([0.3, "Notification time out: 400"]),

@@ -69,7 +69,7 @@ test("a continued run repeats every event of the original run, and then takes th
   );
 });
 
-sampleEach([
+test.each([
   ["--then --start 3", [{ fail: [3, 5] }, { restart: [3] }]],
   ["--then --stop leader --then --start leader", [{ fail: [3, 5] }, { fail: [2] }, { restart: [2] }]],
   ["--servers 3 --then --fail 3 --start 3", [{ start: [1, 2, 3] }, { fail: [3] }, { restart: [3] }]],

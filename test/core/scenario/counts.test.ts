@@ -1,6 +1,5 @@
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
 
 async function simulate(flags: string, stdin = "") {
   const { out, err } = await run(["simulate", ...flags.split(" "), "--json"], stdin ? { stdin } : {});
@@ -70,7 +69,7 @@ test.each([
   expect(await simulate(flags)).toMatchObject({ leader });
 });
 
-sampleEach([
+test.each([
   "--servers 4 --observers 4",
   "--servers 3 --observers 3",
   "--servers 5 --observers 4",

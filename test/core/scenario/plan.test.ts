@@ -7,7 +7,6 @@ import { findFirstStarts } from "../../../src/core/scenario/plan/first-starts.ts
 import { toScenario } from "../../../src/core/scenario/plan/scenario.ts";
 import { normalize } from "../../../src/wiring/protocols/parse-scenario.ts";
 import { planScenario } from "../../../src/wiring/protocols/plan-scenario.ts";
-import { sampleEach } from "../../support/tiers.ts";
 import { formatSteps, load, refusal, toFlags } from "./helpers.ts";
 
 const describeFive = (states: InitialStates, line: string, fields = {}) =>
@@ -103,7 +102,7 @@ describe("the steps for the servers' states", () => {
 describe("roles", () => {
   const table = (...states: string[]) => `sid,state\n${states.map((state, at) => `${at + 1},${state}\n`).join("")}`;
 
-  sampleEach([
+  test.each([
     ["--leader 3 --pause 1 --fail all", "fail 1,2,3,4,5"],
     ["--leader 3 --fail 1 --pause 2 --pause all", "pause 3,4,5"],
     ["--leader 3 --fail 1 --pause 2 --wipe all", "wipe 1"],

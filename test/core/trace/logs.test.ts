@@ -6,7 +6,6 @@ import { OutageEvidence } from "../../../src/core/trace/trackers/outage-evidence
 import { OutageTracker } from "../../../src/core/trace/trackers/outages.ts";
 import { ServingTracker } from "../../../src/core/trace/trackers/serving.ts";
 import { findSilentServers } from "../../../src/core/trace/trackers/silent-servers.ts";
-import { sampleEach } from "../../support/tiers.ts";
 import {
   crashes,
   decides,
@@ -46,7 +45,7 @@ describe("a server that keeps its role for too long", () => {
   const elected = [starts(1, 2, 3), wins(3), follows(1, 3)];
   const leaves = (sid: number, t: number) => state(sid, "LOOKING", "leader-lost", { t });
 
-  sampleEach<[string, Setting, Story, string]>([
+  test.each<[string, Setting, Story, string]>([
     ["the leader loses its followers", led, [looks(1, 2), later], "S3 unheard"],
     ["a simulation says so", { ...led, header: {} }, [looks(1, 2), later], ""],
     [

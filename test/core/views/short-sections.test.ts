@@ -137,7 +137,7 @@ test("the losers' section asks why nobody won only if nobody did", () => {
 const lateS3 =
   "S1 starts; S2 starts; S1 votes 2; S2 elects 2 1,2; S1 elects 2 1,2; S2 serves; 500 S3 starts; S3 joins 2";
 
-sampleEach<[string, string, Ensemble, string]>([
+test.each<[string, string, Ensemble, string]>([
   ["its sid", elects, {}, "S1, S2|same zxid, lower sid"],
   ["a lone sid", elects, { fields: { 2: { zxid: 8n }, 3: { zxid: 8n } } }, "S2|same zxid, lower sid (2 < 3)"],
   ["its zxid", elects, { fields: { 3: { zxid: 8n } } }, "S1, S2|lower zxid (0 < 8)"],
@@ -150,12 +150,9 @@ sampleEach<[string, string, Ensemble, string]>([
     "S1, S2|not enough votes: a quorum is 3 of 5",
   ],
   ["being down, like all others", "S1 starts; S1 DOWN crash", {}, "S1|down"],
-])(
-  "a server that loses by %s gets that reason, with the numbers that all in its line share",
-  (_, script, ensemble, line) => {
-    expect(explain(traceOf(script, ensemble))).toContain(line);
-  },
-);
+])("a server that loses by %s gets that reason, with the numbers that all in its line share", (_, script, ensemble, line) => {
+  expect(explain(traceOf(script, ensemble))).toContain(line);
+});
 
 test("a short run with a leader has no note on minorities, shortened steps or lost writes", () => {
   expect(explain(traceOf(`${wait}; ${elects}`)).join("\n")).not.toMatch(/minority|shortened|lost/);

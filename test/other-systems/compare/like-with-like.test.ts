@@ -19,7 +19,7 @@ slowTest("the first election is not shown as the cost of a follower's failure", 
   expect(await compare(`${followerFails} --runs 5`)).toMatch(/ms without service .* 0 │ 5 │/);
 });
 
-sampleEach(["--pause 1", "--partition 1/2,3"])('"no leader" is hidden if %s follows the start', async (step) => {
+test.each(["--pause 1", "--partition 1/2,3"])('"no leader" is hidden if %s follows the start', async (step) => {
   expect(await compare(`--start 1,2,3 --then ${step} --protocols raft`)).not.toContain("│ no leader");
 });
 

@@ -20,7 +20,7 @@ import {
 const asks = S3.hears(2, 2, asLeader);
 const won = [S3.votes(), S3.hears(1, 3), 100, S3.is("LEADING")];
 
-sampleEach<[string, Script, number[]]>([
+test.each<[string, Script, number[]]>([
   ["a server comes while another looks", [S1.looks(), S1.is("LOOKING"), 5000, S2.looks()], [0]],
   ["one of two servers has decided", [S1.looks(), S3.looks(), S1.is("FOLLOWING"), 5000, S2.looks()], [0]],
   ["the only server has decided", [S1.looks(), S1.enters("FOLLOWING", null), 5000, S2.looks()], [0, 5000]],

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, test } from "vitest";
 import type { ElectionSummary } from "../../../src/real-ensembles/logs/election-summary.ts";
 import { runIn } from "../../cli/fake-io.ts";
-import { sampleEach, slowTest } from "../../support/tiers.ts";
+import { sampleEach } from "../../support/tiers.ts";
 import { logsFolder } from "../logs/support/recordings.ts";
 
 async function listElections(path: string): Promise<ElectionSummary[]> {
@@ -34,7 +34,7 @@ test("a handover is listed apart from the election that follows it", async () =>
   expect(next).toMatchObject({ looking: [{ sid: 3 }], outcome: { kind: "none" } });
 });
 
-slowTest("an election takes until its leader decides, not until the last server follows", async () => {
+test("an election takes until its leader decides, not until the last server follows", async () => {
   const { start, decided, end } = (await listElections("leader-crash")).at(-1) ?? {};
   expect([start?.at, decided?.at, end?.at].map((time) => time?.slice(-6))).toEqual(["45,078", "45,395", "45,400"]);
   expect((await runIn(logsFolder, ["trace", "--list", "leader-crash"])).out).toMatch(/^4 .* 0\.317 s$/m);

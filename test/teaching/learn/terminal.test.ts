@@ -1,10 +1,9 @@
 import { expect, test } from "vitest";
 import { run, stateFile } from "../../cli/fake-io.ts";
-import { sampleEach } from "../../support/tiers.ts";
 
 const tallTerminal = { columns: 80, rows: 200, isTyped: true };
 
-sampleEach([
+test.each([
   ["q\n", ["(1/3)"]],
   ["\nq\n", ["(1/3)", "(2/3)"]],
 ])("each screen waits for Enter, even if the next one would fit: %j", async (stdin, shown) => {

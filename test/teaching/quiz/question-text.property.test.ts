@@ -3,7 +3,7 @@ import { describe, expect, test } from "vitest";
 import { createSeededRandom } from "../../../src/core/simulation/seeded-random.ts";
 import type { QuestionDocument } from "../../../src/teaching/quiz/format.ts";
 import { run } from "../../cli/fake-io.ts";
-import { sample, sampleEach, slowTest } from "../../support/tiers.ts";
+import { sample, slowTest } from "../../support/tiers.ts";
 
 interface Sync {
   readonly mode: string;
@@ -183,7 +183,7 @@ test("a question whose answer is a snapshot says that the leader's log is too sh
   expect(await print("quiz far-behind --json")).toMatch(/recent log does not reach back to zxid/);
 });
 
-sampleEach([
+test.each([
   ["--servers 3 --zxid 1:5,2:0,2:0", "S1 has zxid 1:5, and S3 has zxid 2:0."],
   ["empty-disks", "S1 has zxid 8, and S3 has no writes."],
 ])("a zxid that no write has is not called the leader's last write: %s", async (flags, sentence) => {

@@ -94,7 +94,7 @@ describe("a role as a flag's value", () => {
     expect(await runAndGetErrors(wordsOf(`simulate ${flags.trim()}`))).toEqual([expect.stringContaining(message)]);
   });
 
-  sampleEach(["en", "zh-CN"])("the hint in %s offers --then, which elects a leader first", async (lang) => {
+  test.each(["en", "zh-CN"])("the hint in %s offers --then, which elects a leader first", async (lang) => {
     const begin = `simulate --lang ${lang} --zxid 10,12,11`;
     expect((await runLine(`${begin} --fail leader`)).err).toContain("--then");
     const continued = await runLine(`${begin} --then --fail leader`);

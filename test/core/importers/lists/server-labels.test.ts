@@ -85,7 +85,7 @@ sampleEach([
   expect(await simulate(table)).toMatchObject({ leader, note: "" });
 });
 
-sampleEach([
+test.each([
   ["server,sid,zxid,state\ns1,1,7,up\ns2,2,8,up\ns3 (down),3,9,up", 3, '"s3 (down)"'],
   [",sid,zxid\n,1,8\n,2,8\nx,3,9", 3, '"x"'],
   [",zk1,zk2,zk3\nmyid,3,2,1\nzxid,9,8,8", 3, "zk1 and zk3 are called S3 and S1"],

@@ -44,7 +44,7 @@ const withWeights = (...weights: readonly number[]) => ({
   "zoo.cfg": cfg([1, 2, 3], "group.1=1:2:3", ...weights.map((weight, at) => `weight.${at + 1}=${weight}`)),
 });
 
-sampleEach<[string, Files, object]>([
+test.each<[string, Files, object]>([
   ["one log shows a failed checksum", logs([badChecksum]), { action: "replace" }],
   ["the others serve", withConfig(logs([badChecksum], followerEntries, leaderEntries)), { action: "replace" }],
   ["an epoch file cannot be renamed", logs([noRename]), compare("unproven")],

@@ -114,7 +114,7 @@ describe("a finding alone", () => {
 });
 
 describe("other findings", () => {
-  sampleEach<[Sketch, object]>([
+  test.each<[Sketch, object]>([
     [{ kind: "cannot-follow", cause: "leader-older" }, compare("others-unsound")],
     [{ kind: "cannot-follow", cause: "refused" }, replace],
     [{ kind: "ahead-of-leader" }, compare("others-unsound")],
@@ -170,7 +170,7 @@ describe("S1 had 5 writes when a leader's snapshot replaced them", () => {
     "zk2.log": logOf(2, [seconds, `New election. My id = 2, proposed zxid=0x${zxid}`]),
   });
 
-  sampleEach<[string, Files, string, object]>([
+  test.each<[string, Files, string, object]>([
     ["more writes before", votes(10, 9), "0x7", rebuild(null)],
     ["more writes in the same ms", votes(20, 9), "0x7", rebuild(null)],
     ["more writes only afterwards", votes(30, 9), "0x7", rebuild(1)],
@@ -196,7 +196,7 @@ describe("a standalone server", () => {
   });
 
   const single = cfg([]);
-  sampleEach<[string, Files, boolean]>([
+  test.each<[string, Files, boolean]>([
     ["its own answer", terminal(srvr("zk1", "standalone")), true],
     ["another server's answer", terminal(srvr("zk2", "standalone")), false],
     ["a zoo.cfg without servers", { "zoo.cfg": single }, true],
@@ -220,7 +220,7 @@ describe("a server without a known id", () => {
   const leads = withoutId(logOf(3, [0, "LEADING"]));
   const follows = withoutId(logOf(1, [0, "FOLLOWING"]));
 
-  sampleEach<[string, Files, object]>([
+  test.each<[string, Files, object]>([
     ["leads", { "a.log": leads }, compare("leads")],
     ["follows", { "a.log": follows }, replace],
     ["has led, and has exited", { "a.log": leads + withoutId(logOf(3, [1, "Exiting JVM with code 1"])) }, replace],
@@ -236,7 +236,7 @@ describe("a znode count of 24, where 25 is usual", () => {
   const odd = answer("ant", "follower", 24);
   const leader = answer("bee", "leader", 25);
 
-  sampleEach<[string, string[], object]>([
+  test.each<[string, string[], object]>([
     ["both other voters agree", [odd, leader, answer("cat", "follower", 25)], replace],
     ["the leader was asked twice", [odd, leader, leader], compare("unproven")],
     ["only an observer agrees with the leader", [odd, leader, answer("cat", "observer", 25)], compare("unproven")],

@@ -1,5 +1,5 @@
-import { expect } from "vitest";
-import { sampleEach, slowTest } from "../../../support/tiers.ts";
+import { expect, test } from "vitest";
+import { slowTest } from "../../../support/tiers.ts";
 import { threeServers } from "../support/case-inputs.ts";
 import { startsWith } from "../support/ensemble-logs.ts";
 import { logOf } from "../support/log-builder.ts";
@@ -11,7 +11,7 @@ const emptied = (sid: number) => [
   ...startsWith(3600, sid, { zxid: "0x0", epoch: 0, leader: 3 }),
 ];
 
-sampleEach([
+test.each([
   ["all have joined", startsWith(20_000, 2, copy)],
   ["the log of S2 ends in the election", startsWith(20_000, 2, copy).slice(0, 5)],
 ])("a start with the copy of S1 ends the loss of two emptied servers, if %s", async (_, lastStartOfS2) => {

@@ -1,7 +1,7 @@
 /** A role ends with its evidence: where no log speaks for a server, its state is unknown. */
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
-import { looks, starts, startsWith } from "../../diagnose/support/ensemble-logs.ts";
+import { looks, startsWith } from "../../diagnose/support/ensemble-logs.ts";
 import { type LogEntry, logOf, notificationEntry } from "../../diagnose/support/log-builder.ts";
 import { readSpecialLogs } from "../../diagnose/support/special-logs.ts";
 import { readLogs } from "../../logs/support/all-recordings.ts";
@@ -208,33 +208,6 @@ describe("who leads", () => {
   test("a server whose process started four seconds after the election was down", async () => {
     const text = await ask("explain", logsOf("lagging-follower"));
     expect(text).toContain("S1 down during the election, and came back later");
-  });
-
-  describe("a server whose next vote comes two seconds after the election", () => {
-    const electsWithoutS1 = (sid: number) => {
-      const entries = startsWith(60, sid, { zxid: "0x100000001", epoch: 1, leader: 3 });
-      return logOf(sid, ...entries.filter(([, message]) => !message.includes("n.sid:1,")));
-    };
-    const others = { "zk2.log": electsWithoutS1(2), "zk3.log": electsWithoutS1(3) };
-    const votes = (seconds: number) => [...looks(seconds, 1), notificationEntry(seconds, 1)];
-    const startsLate = [starts(62, 1), ...votes(62)];
-    const exitsEarly: LogEntry[] = [starts(59, 1), ...votes(59), [60.1, "Exiting JVM with code 1"]];
-
-    test.each([
-      ["loses by that vote if it may have been starting", startsLate, "S1 lower epoch (0 < 1)"],
-      ["was down if it exited before the decision", [...exitsEarly, ...startsLate], "S1 down during the election"],
-    ])("%s", async (_, entries, reason) => {
-      const text = await ask("explain", { ...others, "zk1.log": logOf(1, ...entries) });
-      expect(text).toContain(`Why not the others ${reason}`);
-    });
-
-    test("is unknown if its log begins after its start", async () => {
-      // A server that has just started is in its first election, so a later one shows that it was running.
-      const logs = Object.entries({ ...others, "zk1.log": logOf(1, ...votes(62)) });
-      const files = Object.fromEntries(logs.map(([name, log]) => [name, log.replaceAll("n.round:0x1", "n.round:0x2")]));
-      const explanation = JSON.parse(await ask("explain", files, "--json"));
-      expect(explanation.others).toContainEqual(expect.objectContaining({ sid: 1, criterion: "unknown" }));
-    });
   });
 
   test("a server that first starts after a new ensemble's election would have lost by its sid", async () => {

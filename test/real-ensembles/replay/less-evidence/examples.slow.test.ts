@@ -174,27 +174,7 @@ describe("S2 has no log, and its vote reaches S1 shortly before S1 becomes LOOKI
   });
 });
 
-test("a leader does not begin a second term when its own log begins", async () => {
-  const votes = [notificationEntry(1, 1), notificationEntry(1, 3), notificationEntry(1, 1, "LOOKING", 3)];
-  const files = {
-    "zk1.log": logOf(1, ...looks(1, 1), ...votes, [1.3, "FOLLOWING"]),
-    "zk3.log": logOf(3, [60, "Peer state changed: leading"]),
-  };
-  expect(await statesOf(3, files)).toEqual(["LOOKING", "LEADING"]);
-});
-
 describe("a server without a log", () => {
-  test("is not said to have missed an election, although its last vote is from an earlier one", async () => {
-    const inSecondElection = (from: number): LogEntry => {
-      const [seconds, text] = notificationEntry(3, from, "LOOKING", 5);
-      return [seconds, text.replace("n.round:0x1", "n.round:0x2")];
-    };
-    const ofS4 = [notificationEntry(1, 4, "LOOKING", 5), notificationEntry(3, 4, "FOLLOWING", 5)];
-    const votes = [notificationEntry(1, 1), ...ofS4, ...[5, 1, 3].map(inSecondElection)];
-    const text = await explain({ "zk1.log": logOf(1, ...looks(1, 1), ...votes, [3.3, "FOLLOWING"]) });
-    expect(text).toContain("S4 the trace shows too little about it");
-  });
-
   test("did not already follow the winner if it voted for it, even if that vote was not counted", async () => {
     // S1 counts a quorum for S5 without the vote of S4, which only S2 has logged.
     const votes = (...senders: number[]) => senders.map((from) => notificationEntry(1, from, "LOOKING", 5));

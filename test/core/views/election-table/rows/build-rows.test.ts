@@ -1,6 +1,5 @@
 /** Tests which rows a trace leads to. Cases that stand together differ in one fact. */
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
 import { allStart, allVote, type Ensemble, logs } from "../../scripted-trace.ts";
 import {
   allDecide,
@@ -22,7 +21,7 @@ const ledLogs: Ensemble = { ...logs, ...led };
 const withObserver: Ensemble = { servers: 4, fields: { 4: { role: "observer" } } };
 const round = (number: number) => `{"round":${number}}`;
 
-sampleEach<Case<string>>([
+test.each<Case<string>>([
   ["servers start 1 s apart", "S1 starts; 1000 S2 starts", {}, "looking"],
   ["they start further apart", "S1 starts; 1001 S2 starts", {}, "looking looking"],
   ["a server votes 1 s after a round", `${twoVote}; 1000 S3 starts`, {}, "looking round first-votes"],
@@ -89,7 +88,7 @@ sampleEach<Case<string>>([
 
 const refusal = (isLeaderless: boolean) => ({ refusal: { isLeaderless } });
 
-sampleEach<Case<object>>([
+test.each<Case<object>>([
   ["servers choose one leader", `${allStart}; S1 elects 3 1,3; S2 joins 3`, {}, { leader: 3, isJoin: false }],
   ["they choose two", `${allStart}; S1 joins 3; S2 joins 1`, {}, { leader: undefined, isJoin: true }],
   ["a server is ahead", "S1 starts leader-behind; S2 starts left", led, { ahead: [1], givingUp: [] }],

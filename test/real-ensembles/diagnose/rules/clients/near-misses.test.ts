@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
 import { followerEntries, serverLog } from "../../support/case-inputs.ts";
 import type { LogEntry } from "../../support/log-builder.ts";
 import { finding, listed, testWording } from "../../support/near-misses.ts";
@@ -19,7 +18,7 @@ const refusal = (seconds: number, seen: string, own: string): LogEntry => [
   `Refusing session request for client /10.0.0.9:5000 as it has seen zxid ${seen} our last zxid is ${own} client must try another server`,
 ];
 
-sampleEach([
+test.each([
   ["0x9", "0x5", [{ alone: true }]],
   ["0x100000009", "0x5", [{}]],
   ["0x200000009", "0x100000005", [{}]],

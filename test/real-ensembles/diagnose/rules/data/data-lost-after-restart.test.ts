@@ -1,5 +1,5 @@
 import { expect, test } from "vitest";
-import { sampleEach, slowTest } from "../../../../support/tiers.ts";
+import { slowTest } from "../../../../support/tiers.ts";
 import { cfg, findingsOf, type LogEntry, logOf, notificationEntry } from "../../support/log-builder.ts";
 import { diagnoseTexts } from "../../support/rule-tester.ts";
 
@@ -56,7 +56,7 @@ test("servers that restart without their data are reported first, with the serve
   ]);
 });
 
-sampleEach([
+test.each([
   [3, ["100000009", "100000005", "100000007"]],
   [4, ["100000005", "100000009", "100000007"]],
   [5, ["100000005", "100000007", "100000009"]],

@@ -1,5 +1,4 @@
-import { expect } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { expect, test } from "vitest";
 import { looking, serverLog, startEntry, stillLooking } from "../../support/case-inputs.ts";
 import { cfg, type LogEntry } from "../../support/log-builder.ts";
 import { finding, listed, testWording } from "../../support/near-misses.ts";
@@ -97,7 +96,7 @@ testWording({ ...rejected, problem: "other" }, ["the reason in the log of S1"], 
 });
 testWording({ ...tls, problem: "version" }, ["cipher in common", "没有共同的协议版本"], { problem: "other" });
 
-sampleEach([
+test.each([
   [true, true, 0],
   [true, false, 1],
   [false, true, 1],
@@ -109,7 +108,7 @@ sampleEach([
   expect(await listed("tls-differs", files)).toHaveLength(count);
 });
 
-sampleEach([
+test.each([
   [[1], 1],
   [[1, 3], null],
 ])("the server that SASL rejects is named if no other is LOOKING: %j", async (sids, peer) => {

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
 import {
   leaderEntries,
   looking,
@@ -58,7 +57,7 @@ testWording({ ...differ, how: "id", renamed: [renamed] }, ["中是 server.4，�
   renamed: [renamed, { host: "zk2", id: 5, other: 2 }],
 });
 
-sampleEach([
+test.each([
   ["id", "server.4=zk3:2888:3888"],
   ["role", "server.3=zk3:2888:3888:observer"],
   ["address", "server.3=zk9:2888:3888"],

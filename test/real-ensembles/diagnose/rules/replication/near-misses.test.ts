@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
 import {
   looking,
   lostLeaderEntry,
@@ -244,7 +243,7 @@ testExplains("paused", "follower-silent", {
   ...serverLog(3, ...leads(0, 3), [300, "Unexpected exception causing shutdown while sock still open", readTimeout]),
 });
 
-sampleEach([
+test.each([
   [refusal, [10], []],
   [refusal, [10, 20], [{ cause: "unreachable", leader: 3, count: 2 }]],
   ["java.net.SocketTimeoutException: Read timed out", [10], [{ cause: "read-timeout" }]],
@@ -252,7 +251,7 @@ sampleEach([
   expect(await listed("cannot-follow", failsToFollow(exception, times))).toMatchObject(expected);
 });
 
-sampleEach<[string, LogEntry[]]>([
+test.each<[string, LogEntry[]]>([
   ["leading", [...leads(0, 3), notificationEntry(30, 1)]],
   ["not-leading", [...looks(0, 3), [30, "Notification time out: 25600 ms"]]],
   ["unknown", looks(0, 3)],
@@ -273,24 +272,21 @@ test("a follower that fails for another reason is not among those that reach no 
   expect(found.filter(({ cause }) => cause === "unreachable")).toMatchObject([{ sids: [1, 3], elected: [1, 3] }]);
 });
 
-sampleEach([
+test.each([
   ["a whole log", 3, 1],
   ["a whole log", 1, 0],
   ["an excerpt", 1, 1],
-])(
-  "a follower that is still connecting gives the leader time to open its port: %s, %i s",
-  async (input, seconds, count) => {
-    const attempts = [1, 1 + seconds].map(
-      (time, tries): LogEntry => [
-        time,
-        `Unexpected exception, tries=${tries}, remaining init limit=19000, connecting to zk3/10.0.0.3:2888`,
-        refusal,
-      ],
-    );
-    const before = input === "an excerpt" ? [] : [startEntry(0, 1), ...joins(0)];
-    expect(await listed("cannot-follow", serverLog(1, ...before, ...attempts))).toHaveLength(count);
-  },
-);
+])("a follower that is still connecting gives the leader time to open its port: %s, %i s", async (input, seconds, count) => {
+  const attempts = [1, 1 + seconds].map(
+    (time, tries): LogEntry => [
+      time,
+      `Unexpected exception, tries=${tries}, remaining init limit=19000, connecting to zk3/10.0.0.3:2888`,
+      refusal,
+    ],
+  );
+  const before = input === "an excerpt" ? [] : [startEntry(0, 1), ...joins(0)];
+  expect(await listed("cannot-follow", serverLog(1, ...before, ...attempts))).toHaveLength(count);
+});
 
 test("if a follower does not name its leader, that is the only server that leads", async () => {
   const files = {
@@ -322,7 +318,7 @@ test("one loss of the leader is no pattern, even if another follower logs it twi
 const silent = finding("follower-silent", { ...onLeader, followers: [1], hosts: ["10.0.0.2"] });
 testWording(silent, ["10.0.0.2 上的跟随者"], { hosts: [] });
 
-sampleEach([
+test.each([
   [2, undefined],
   [3, true],
 ])("broken synchronizations are a loop from the third on: %i", async (count, expected) => {

@@ -1,5 +1,4 @@
-import { expect } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
+import { expect, test } from "vitest";
 import { configWith, lostLeaderEntry, threeServers } from "../../support/case-inputs.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
 import { finding, listed, testVariants, testWording } from "../../support/near-misses.ts";
@@ -40,7 +39,7 @@ testWording(finding("misread-key", { ...twoKeys, read: "ï»¿server.1" }), ["�
 });
 testWording(finding("misread-value", { ...twoKeys, want: "port" }), ["这几行的端口"], { keys: ["server.1"] });
 
-sampleEach([
+test.each([
   [[1, 3, 3], 2],
   [[0, 1, 1], 2],
   [[1, 5, 5], undefined],

@@ -1,5 +1,4 @@
 import { expect, test } from "vitest";
-import { sampleEach } from "../../../../support/tiers.ts";
 import {
   configWith,
   followerEntries,
@@ -151,7 +150,7 @@ const standaloneLog = logOf(1, [
   "Either no config or no quorum defined in config, running in standalone mode",
 ]).replace("myid:1", "myid:");
 
-sampleEach([
+test.each([
   ["zookeeper", 3, true],
   ["zookeeper", 1, false],
   ["kafka", 3, false],
