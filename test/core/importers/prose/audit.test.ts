@@ -174,6 +174,10 @@ test.each([
   ["Kill the leader", "--fail 3"],
   ["Leader宕机", "--fail 3"],
   ["Leader crashes and restarts", "--fail 3 --restart 3"],
+  ["Kill leader and restart", "--fail 3 --restart 3"],
+  ["Crash and restart the leader", "--fail 3 --restart 3"],
+  ["Followers crash", "--fail 1,2"],
+  ["Leader与其他节点断开", "--partition 3/1,2"],
   ["Leader crash", ""],
   ["Leader當機與重啟", ""],
 ])("an opening line with a verb gives its steps, and one with only nouns is a title: %s", async (opening, steps) => {
