@@ -5,6 +5,7 @@ import { type Description, fieldsOf, sidsIn } from "../../scenario/model/descrip
 import { addUnreadText, type UnreadText } from "../../scenario/model/import-notice.ts";
 import { readSentence } from "../prose/sentences.ts";
 import { splitProseFromList } from "../prose/separate-server-list.ts";
+import { maxProseServers } from "../prose/to-flags.ts";
 import { isAboveTable, isTitle, type Line } from "./lines.ts";
 
 /**
@@ -62,10 +63,10 @@ function findBlamedTitle(result: Result, suspects: readonly Line[]): Line | unde
   return suspects.find(({ kind, number, text }) => kind === "above" && number === first.line && isTitle(text.trim()));
 }
 
-/** The title then states the size, and the list has only the survivors. */
+/** Such a title may state the size above a list of only the survivors. A number as large as a year is not a size. */
 function countsMoreServers({ text }: Line, list: Description): boolean {
   const { counts } = readSentence({ text: text.normalize("NFKC"), at: 0 }).parsed;
-  return counts.some(({ value = 0 }) => value > sidsIn(fieldsOf(list)).length);
+  return counts.some(({ value = 0 }) => value > sidsIn(fieldsOf(list)).length && value <= maxProseServers);
 }
 
 function hasUnknownWords({ text }: Line): boolean {

@@ -194,6 +194,12 @@ test.each([
   expect(await simulate("5")).toMatchObject({ code: 2, err: expect.stringContaining(title.replace("N", "5")) });
 });
 
+test("a title's count may have full-width digits, and a year is not a count", async () => {
+  const simulate = (title: string) => run(["simulate", "-"], { stdin: `${title}\n${table}` });
+  expect((await simulate("５节点集群故障演练")).code).toBe(2);
+  expect(await simulate("2024 cluster outage")).toMatchObject({ code: 0, err: expect.stringContaining("ignoring") });
+});
+
 test.each(["实例", "副本", "进程", "容器"])("5个%s is a size", async (noun) => {
   expect(await flagsOf(`5个${noun}，3号是leader，进程挂了`)).toBe("--servers 5 --leader 3 --fail 3");
 });
