@@ -219,3 +219,17 @@ test("a crash is not lost in silence beside a list whose servers are all up", as
   const { err } = await run(["simulate", "-"], { stdin: "Kill it\nS2 has zxid 7. S3 is the leader." });
   expect(err).toContain('"Kill it"');
 });
+
+test.each([
+  "One crashes.",
+  "Suppose that one crashes.",
+  "With two down, who leads?",
+  "After these two crashes, who leads?",
+])("a number in letters counts crashes, and crashes no server of that sid: %s", async (sentence) => {
+  const [problem] = await problemsOf(`Five servers. S3 leads. S3 and S5 crash. ${sentence}`, "f");
+  expect(problem).toContain(`"${sentence}" is not understood`);
+});
+
+test.each(["Server one crashes.", "1 crashes."])("%s names a server", async (sentence) => {
+  expect(await flagsOf(`Five servers. S3 leads. ${sentence}`)).toBe("--servers 5 --leader 3 --fail 1");
+});

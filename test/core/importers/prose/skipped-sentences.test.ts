@@ -251,8 +251,6 @@ sampleEach([
   ["Five servers. At first two servers crash.", "--servers 5 --fail 4,5"],
   ["三台服务器，最后的zxid分别是8、9、7。", "--servers 3 --zxid 8,9,7"],
   [`${led} S4 crashes. That one restarts.`, "--servers 5 --leader 3 --fail 4 --restart 4"],
-  [`${led} Suppose that one crashes.`, "--servers 5 --leader 3 --fail 1"],
-  [`${led} One crashes.`, "--servers 5 --leader 3 --fail 1"],
   [`${led} Stop that node. Start it again.`, "--servers 5 --leader 3 --fail 3 --restart 3"],
   [`${led} 停掉1号和2号服务器。`, "--servers 5 --leader 3 --fail 1,2"],
   [`${led} Kill a server in the cluster.`, "--servers 5 --leader 3 --fail 3"],

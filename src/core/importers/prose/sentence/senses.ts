@@ -48,7 +48,6 @@ const senses = {
   singularVerb: /s(?: up)?$/,
   /** Unlike other words for "in turn", it is also said of one server that follows another. */
   successively: /^相继$/,
-  supposes: /^(?:suppose|assume|consider|imagine|say|given)$/,
   them: /^(?:them|它们)$/,
   /** 都 may mean only the servers that were just named, unlike 全部. */
   thoseNamed: /^[都均]$/,
