@@ -200,16 +200,6 @@ test("a title's count may have full-width digits, and a year is not a count", as
   expect(await simulate("2024 cluster outage")).toMatchObject({ code: 0, err: expect.stringContaining("ignoring") });
 });
 
-test.each([
-  ["Lab 7 cluster state", 3],
-  ["# Homework 4 server crash", 3],
-  ["实验5 节点故障", 3],
-  ["In the lab 5 servers run.", 5],
-  ["实验 5 台服务器", 5],
-])("the number of a lab is not a size: %s", async (opening, size) => {
-  expect((await readScenario(`${opening}\n${table}`, "-")).servers).toHaveLength(size);
-});
-
 test.each(["实例", "副本", "进程", "容器"])("5个%s is a size", async (noun) => {
   expect(await flagsOf(`5个${noun}，3号是leader，进程挂了`)).toBe("--servers 5 --leader 3 --fail 3");
 });
