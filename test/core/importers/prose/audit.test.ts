@@ -225,7 +225,11 @@ test.each([
   "Suppose that one crashes.",
   "With two down, who leads?",
   "After these two crashes, who leads?",
-])("a number in letters counts crashes, and crashes no server of that sid: %s", async (sentence) => {
+  "With two paused, who leads?",
+  "One is cut off.",
+  "Three restarts.",
+  "One is an observer.",
+])("a number in letters may be a count, so it is not taken for a sid: %s", async (sentence) => {
   const [problem] = await problemsOf(`Five servers. S3 leads. S3 and S5 crash. ${sentence}`, "f");
   expect(problem).toContain(`"${sentence}" is not understood`);
 });
