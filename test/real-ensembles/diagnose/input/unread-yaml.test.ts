@@ -164,7 +164,8 @@ slowTest("an invalid override file is named once", async () => {
     const { code, err } = await run(["diagnose", ...given], { files });
     expect([code, err]).toEqual([4, expect.stringMatching(/^zk-elect: compose.override.yaml:2:6: .*\n$/)]);
   }
-  expect((await run(["simulate", "compose.yaml"], { files })).err).toContain("compose.override.yaml:2 is not valid");
+  const { code, err } = await run(["simulate", "compose.yaml"], { files });
+  expect([code, err]).toEqual([2, expect.stringContaining("compose.override.yaml:2:6")]);
 });
 
 const ensemble = composeText(officialServices());
@@ -253,12 +254,14 @@ test("a template that the user names is not passed over", async () => {
   });
 });
 
-test("simulate names invalid YAML, and refuses it if nothing else describes the ensemble", async () => {
+test("simulate refuses invalid YAML that may describe the ensemble", async () => {
   const files = { "all.yaml": invalid, "set.yaml": statefulSet(3, '        command: "start\n') };
   expect(await run(["simulate", "all.yaml"], { files })).toMatchObject({
-    code: 0,
+    code: 2,
     err: expect.stringContaining("all.yaml:28"),
   });
+  const stdin = joinDocuments(withPods(3), 'apiVersion: v1\nkind: Secret\ndata: "open\n');
+  expect(await run(["simulate", "-"], { stdin })).toMatchObject({ code: 0 });
   expect(await run(["simulate", "set.yaml"], { files })).toMatchObject({
     code: 2,
     err: expect.stringContaining("set.yaml:14"),
