@@ -58,5 +58,5 @@ function readRows(written: Table, ignoredIndexes: readonly number[], file: strin
   const serverRows = readCells(table, columns, report);
   const description = buildServers(serverRows, table, columns, file);
 
-  return { ...description, faults: [...faults, ...(written.faults ?? [])] };
+  return { ...description, faults: [...faults, ...description.faults, ...(written.faults ?? [])] };
 }

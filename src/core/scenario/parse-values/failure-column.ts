@@ -3,8 +3,8 @@
  * the other cells:
  *
  *   failed: (empty), (empty), x    the third server is down
- *   failed: no, maybe, yes (disk)  the third server is down, and a note quotes the last two cells
- *   failed: ✓, ✓, ✗                either mark could mean the failure, so a note says that
+ *   failed: no, n/a, yes (disk)    the third server is down, and a note quotes the last two cells
+ *   failed: ✓, ✓, ✗                either mark could mean the failure, so `unclear-values.ts` refuses the column
  *   failed: 0, 1, 4                counts, which say nothing about the present
  */
 

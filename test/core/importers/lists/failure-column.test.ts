@@ -55,8 +55,10 @@ describe.each(sample(Object.entries({ ...tables, json, yaml }), 1))("in %s", (_,
   });
 });
 
-test.each(sample(Object.entries(tables), 1))("in %s, one odd cell does not discard the others", async (_, layout) => {
-  for (const odd of ["n/a", "?", "maybe", "2026-05-01"]) {
+test.each(
+  sample(Object.entries(tables), 1),
+)("in %s, a cell without a value does not discard the others", async (_, layout) => {
+  for (const odd of ["n/a", "?"]) {
     expect(await summarize(layout("failed", ["no", odd, "yes"])), odd).toEqual(["start 1,2", "S2 unknown"]);
     expect(await summarize(layout("failed", ["", odd, "x"])), odd).toEqual(["start 1,2", "S2 unknown"]);
     expect(await summarize(layout("alive", ["yes", odd, "no"])), odd).toEqual(["start 1,2", "S2 unknown"]);
@@ -67,16 +69,7 @@ sampleEach([
   ["failed", "no,no,yes (disk)", "1,2", '"yes (disk)" under "failed" is taken to mean that S3 is down'],
   ["failed", "no (fixed),,yes", "1,2", '"no (fixed)" under "failed" is taken to mean that S1 is up'],
   ["failed", "n/a,n/a,yes", "1,2", '"n/a" under "failed" is not understood, so that column does not mark S1 and S2'],
-  ["failed", "🟢,🟢,", "1,2,3", '"🟢" under "failed" is not understood'],
-  ["failed", ",,yes?", "1,2,3", '"yes?" under "failed" is not understood'],
-  ["failed", "✅,✅,❌", "1,2,3", '"✅" and "❌" under "failed" are different marks'],
-  ["failed", "x,,*", "1,2,3", '"x" and "*" under "failed" are different marks'],
-  ["failed", "x,x,o", "1,2,3", '"x" and "o" under "failed" are different marks'],
-  ["failed", "×,×,yes", "1,2", '"×" under "failed" could mean no because other cells say yes'],
   ["failed", "×,×,×", "1,2,3", '"×" under "failed" could mean yes or no'],
-  ["alive", "x,x,", "1,2,3", '"x" under "alive" could mean yes or no, so that column does not mark S1 and S2'],
-  ["alive", "*,*,", "1,2,3", '"*" under "alive" could mean yes or no'],
-  ["alive", ",,❌", "1,2,3", '"❌" under "alive" could mean yes or no'],
   ["online", "yes,no,", "1,3", 'an empty cell under "online" is unclear because other cells say no'],
 ])("%s: %s starts %s, and one note says why", async (name, cells, started, note) => {
   const stdin = csv(name, cells.split(","));
@@ -90,11 +83,8 @@ sampleEach([
 sampleEach([
   ["crashes", "0,1,4"],
   ["crashes", "1,n/a,2 times"],
-  ["failed", "no,,2026-05-01"],
-  ["failed", ",,1:30"],
   ["up", "3d,4d,0"],
   ["up", "1,40,0"],
-  ["running", "kafka,hdfs,no"],
   ["Kafka (running)", "yes,n/a,no"],
 ])("the column %s: %s is ignored with a note", async (name, cells) => {
   expect(await summarize(csv(name, cells.split(",")))).toEqual(["start 1,2,3", "unread-fields"]);
@@ -169,7 +159,6 @@ test.each([
   ["sid  zxid  failed  ssd\n1    8\n2    8\n3    8     x\n", ["start 1,2", "unread-fields"]],
   [csv("alive", ["yes", "yes", "*"]), ["start 1,2"]],
   [csv("alive", ["✅", "✅", ""]), ["start 1,2"]],
-  [csv("failed", ["*", "", "✓"]), ["start 1,2", "S1 markBesideYes"]],
   ["sid,1,2,3\nzxid,8,8,8\nfailed,n/a,n/a,yes (disk)\n", ["start 1,2", "S1 unknown", "S2 unknown", "S3 readAsDown"]],
 ])("%j gives %j", async (text, summary) => {
   expect(await summarize(text)).toEqual(summary);

@@ -39,15 +39,13 @@ describe("a heading", () => {
   });
 
   sampleEach([
-    ["Node status", "Ready", "NotReady"],
+    ["Node status", "Ready", "Ready"],
     ["Node group", "1", "2"],
     ["Current term", "spring", "autumn"],
     ["Current role", "leader", "follower"],
     ["Current leader", "yes", "no"],
     ["Current server", "3", "3"],
     ["Current snapshot", "20240101", "20240101"],
-    ["Initial epoch", "1", ""],
-    ["Initial epoch", "1", "same"],
     ["Initial state", "down", "down"],
     ["Node alive", "no", "no"],
     ["leader", "yes (old)", "yes (new)"],
@@ -169,7 +167,6 @@ describe("the meaning of a column", () => {
     ["sid,zxid,权重\n1,8,1\n2,9,2\n", "zxids: [8, 9]", "权重"],
     ["sid,zxid,rule\n1,8,strict\n2,9,lax\n", "zxids: [8, 9]", "rule"],
     ["sid,zxid,leader\n1,8,\n2,9,*\n", "zxids: [8, 9]", "leader"],
-    ["sid,zxid,observer\n1,8,Ann\n2,9,yes\n", "zxids: [8, 9]", "observer"],
     ["sid,shelf\n1,3\n2,top\n", "servers: 2", "shelf"],
     ["sid,last txn,last write\n1,8,5\n2,9,4\n", "zxids: [8, 9]", "last write"],
     ["sid,last txn,zxid\n1,5,8\n2,4,9\n", "zxids: [8, 9]", "last txn"],

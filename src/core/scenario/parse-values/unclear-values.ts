@@ -1,0 +1,70 @@
+/**
+ * Under a heading that says who runs, leads or votes, a value that is not understood could pick the leader. So it is
+ * refused, unless it cannot set its server apart:
+ *
+ *   alive: ja, ja, nein    refused
+ *   alive: ja, ja, ja      the same for all servers
+ *   alive: yes, n/a, yes   no value
+ *   up: 3d, 4d, 1h         a measurement, and not an answer
+ */
+
+import type { ErrorCode } from "../../errors/error-codes.ts";
+import { quote } from "../../errors/quote-value.ts";
+import { sidFromName } from "../model/server-names.ts";
+import { parseStatusCell, parseStatusWords, type ReportedStatus, statusWords } from "../model/server-states.ts";
+import { isUnknown } from "./cell-values.ts";
+import { type FailureColumn, isFailureColumn, readFailureColumn } from "./failure-column.ts";
+import { isStatusColumn } from "./server-fields.ts";
+import { isWholeName, matchColumnName } from "./table-column-names.ts";
+
+export interface UnclearValue {
+  readonly row: number;
+  readonly fault: ErrorCode;
+}
+
+/**
+ * Returns the first such value of a column, or of one field of all servers.
+ * @param statuses what the input is understood to say of each server. Where that answers the question, the cell is not needed.
+ */
+export function findUnclearValue(
+  heading: string,
+  cells: readonly string[],
+  statuses: readonly ReportedStatus[],
+): UnclearValue | undefined {
+  const column = matchColumnName(heading)?.column;
+  if (!isWholeName(heading) || new Set(cells).size < 2) return undefined;
+
+  const findFirst = (answers: readonly unknown[], question: "isDown" | "role", words: readonly string[]) => {
+    const isOpen = (status: ReportedStatus = {}) => !status.isDown && status[question] === undefined;
+    const row = cells.findIndex((text, at) => !answers[at] && !isUnknown(text) && isOpen(statuses[at]));
+    const fault: ErrorCode = ["expected", ["oneOf", words], ["written", quote(cells[row] ?? "")]];
+    return row === -1 ? undefined : { row, fault };
+  };
+
+  if (isFailureColumn(column)) {
+    if (areMeasurements(column, cells)) return undefined;
+    const answers = readFailureColumn(column, cells).map(({ value }) => value);
+    return findFirst(answers, "isDown", ["yes", "no"]);
+  }
+  if (column === "role" || column === "type") {
+    const states = cells.map(parseStatusWords);
+    if (/stat|[状狀][态態]/i.test(heading)) return findFirst(states, "isDown", statusWords);
+    // A machine has a type and a role too, such as "vm" or "worker".
+    return states.some((state) => state !== undefined) ? findFirst(states, "role", statusWords) : undefined;
+  }
+  if (!isStatusColumn(column) || areVotes(cells)) return undefined;
+  const answers = cells.map((text) => parseStatusCell(column, text));
+  return findFirst(answers, "role", ["yes", "no"]);
+}
+
+/** Counts of crashes, or uptimes. But under "failed", a date or a time may say when the server went down. */
+function areMeasurements(column: FailureColumn, cells: readonly string[]): boolean {
+  const measurement = column === "isUp" ? /^\d/ : /^\d+(?![\d:/年月点-])/;
+  return cells.every((text) => isUnknown(text) || measurement.test(text));
+}
+
+/** Under "leader" or "voting", servers are what each row votes for. But 0 and 1 alone may mean no and yes. */
+function areVotes(cells: readonly string[]): boolean {
+  const given = cells.filter((text) => !isUnknown(text));
+  return given.every((text) => sidFromName(text) !== undefined) && given.some((text) => !/^[01]$/.test(text));
+}
