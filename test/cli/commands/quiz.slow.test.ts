@@ -78,8 +78,8 @@ describe("--answers", () => {
   });
 
   test("rejects answers that are not among the choices", async () => {
-    expect(await runAndGetErrors(["quiz", "--questions", "1", "--answers", "z"])).toEqual([
-      '--answers: 1: expected a, b, c or d, found "z"',
+    expect(await runAndGetErrors(["quiz", "--questions", "1", "--answers", "7"])).toEqual([
+      '--answers: 1: expected a, b, c or d, found "7"',
     ]);
     expect(await runAndGetErrors(["quiz", "--questions", "1", "--answers", "a,b"])).toHaveLength(1);
   });
