@@ -163,7 +163,7 @@ test.each([
 });
 
 test.each([
-  ["--leader 1 --fail 2 --start 2 --restart 2", "--restart: server 2 has not crashed"],
+  ["--leader 1 --fail 2 --start 2 --wipe 2", "--wipe: server 2 has not crashed"],
   ["--leader 1 --fail 2,3 --start 2 --fail follower,follower", "--fail: "],
   ["--fail 1,2,3 --start 1,2,3 --resume 1", "--resume: server 1 has not been paused"],
 ])("an impossible step after the --start of %s is refused in the order typed", async (flags, error) => {

@@ -91,9 +91,9 @@ describe("--down next to --start", () => {
   });
 });
 
-sampleEach(["restart", "wipe", "重启"])("%s of a running server in a file names the step before it", async (step) => {
+test("a wipe of a running server in a file names the step before it", async () => {
   const fileWith = (steps: string) => ({ "c.yaml": `servers: 3\nleader: 3\nsteps: [${steps}]\n` });
-  const { err } = await call("simulate c.yaml", fileWith(`${step}: 3`));
+  const { err } = await call("simulate c.yaml", fileWith("wipe: 3"));
   const [, crash] = /crash it first, with the step "(.*)"/.exec(err) ?? [];
-  expect((await call("simulate c.yaml", fileWith(`${crash}, ${step}: 3`))).code).toBe(0);
+  expect((await call("simulate c.yaml", fileWith(`${crash}, wipe: 3`))).code).toBe(0);
 });

@@ -36,9 +36,9 @@ test.each([
   expect((await type([line])).steps).toBe(steps);
 });
 
-sampleEach(["wipe", "restart"])("%s of a running server says to crash it first, which works", async (word) => {
-  expect((await type([`${word} 1`])).answer).toContain("S1 is still running. Crash it first: fail 1");
-  expect((await type([`fail 1; ${word} 1`])).steps).toBe(`--fail 1 --${word} 1`);
+test("a wipe of a running server says to crash it first, which works", async () => {
+  expect((await type(["wipe 1"])).answer).toContain("S1 is still running. Crash it first: fail 1");
+  expect((await type(["fail 1; wipe 1"])).steps).toBe("--fail 1 --wipe 1");
 });
 
 slowTest("a third side is refused after an earlier step too", async () => {

@@ -134,7 +134,7 @@ describe("if step flags replace a scenario's steps", () => {
 
   test("no command is suggested that would be refused", async () => {
     expect((await command("simulate five-server-restart --fail 3")).err).toMatch(/own step\. Steps after --then[^:]*$/);
-    expect((await command("simulate five-server-restart --restart 1")).err).not.toContain("--then");
+    expect((await command("simulate five-server-restart --wipe 1")).err).not.toContain("--then");
   });
 });
 

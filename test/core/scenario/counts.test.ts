@@ -56,7 +56,7 @@ test("sizes that do not add up are refused", async () => {
 
 test("a hint does not offer a partition that would be refused", async () => {
   expect(await refuse("--servers", "5", "--partition", "2", "3")).toContain("--partition S2/S3\n");
-  const steps = "--restart 1 --partition S2/S3 --restart 4".split(" ");
+  const steps = "--wipe 1 --partition S2/S3 --wipe 4".split(" ");
   expect(await refuse("--servers", "5", "--leader", "5", ...steps)).toContain("--partition S2/S3 --fail 4");
 });
 

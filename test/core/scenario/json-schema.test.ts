@@ -29,7 +29,7 @@ describe("the JSON Schema of a scenario", () => {
   test("has a named definition for every kind of step", () => {
     const { step } = schema.$defs as { step: { anyOf: { $ref: string }[] } };
     expect(step.anyOf).toEqual(
-      "start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command, stop"
+      "start, fail, restart, wipe, pause, resume, partition, cut, heal, write, wait, command, stop, propose"
         .split(", ")
         .map((kind) => ({ $ref: `#/$defs/${kind}` })),
     );

@@ -20,3 +20,14 @@ test("the old leader deletes a proposed write, and keeps a committed one", async
   expect((await run(`simulate ${flags}`.split(" "))).out).toContain("S3 deletes the writes with zxids 1 and 2");
   expect((await run(`simulate ${flags.replace("propose", "write")}`.split(" "))).out).not.toContain("delete");
 });
+
+test.each(["propose: 2", "propose 2"])("in a file, the step %s is the flag --propose 2", async (step) => {
+  const stdin = `servers: 3\nleader: 3\nsteps:\n  - ${step}\n  - fail: 3\n  - write: 1\n  - restart: 3\n`;
+  const { out } = await run(["simulate", "-", "--json"], { stdin });
+  expect(out).toBe((await run(`simulate --json ${flags}`.split(" "))).out);
+});
+
+test("an error in a step propose names that step", async () => {
+  const { err } = await run(["simulate", "-"], { stdin: "servers: 3\nsteps:\n  - propose: x\n" });
+  expect(err).toContain("3:14: steps[0].propose: expected a number");
+});

@@ -36,7 +36,7 @@ test("--restart 1+2,3 is refused with the flags for two steps and for one", asyn
 });
 
 test.each([
-  ["1", "--fail 1 --restart 1"],
+  ["1,2", "--fail 1,2 --restart 1,2"],
   ["leader", "--then --restart leader"],
 ])("the error for a scenario with --restart %s says that its steps are replaced, and shows %s", async (who, flags) => {
   const { code, err } = await call(`simulate five-server-restart --restart ${who}`);

@@ -112,7 +112,6 @@ const cases: { [what: string]: { text: string; problems: string[] } } = {
       "4:16: steps[0].fail[2]: server 1 is in this list twice",
       "5:10: steps[1].fail[0]: server 1 is already down",
       "6:11: steps[2].pause[0]: server 1 is down",
-      '7:13: steps[3].restart[0]: server 3 must be down for this step, but it has not crashed; crash it first, with the step "fail: 3"',
       "8:12: steps[4].resume[0]: server 3 is not paused",
       "9:19: steps[5].partition[0][1]: no server 7; servers are 1 to 3",
       "9:27: steps[5].partition[1][1]: server 2 is in this list twice",
