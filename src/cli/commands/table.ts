@@ -8,7 +8,7 @@ import { createTracePrinter, expectationExitCode, printWhileRead } from "../term
 import { writeOutput } from "../terminal/write-output.ts";
 
 export const tableCommand: CommandDefinition<string | undefined, AsTyped<TraceOutputOptions>> = {
-  define: () => addTraceOutputOptions(new Command("table").argument("[trace]"), "json"),
+  define: () => addTraceOutputOptions(new Command("table").argument("[trace]").option("--blank"), "json"),
   run,
 };
 

@@ -9,7 +9,7 @@ import type { ScenarioInput } from "./scenario-input.ts";
 export function printSimulateNotes(
   { cluster, name, rerunArguments, hasScenarioArguments }: ScenarioInput,
   result: AnyResult,
-  { format, messages, rounds, server, phases, output }: TraceOutputOptions,
+  { format, messages, rounds, server, phases, output, blank }: TraceOutputOptions,
   context: CommandContext,
 ): void {
   // A user who types only `simulate --server 3` probably wants three servers (`--servers 3`), but gets server 3 of the
@@ -18,7 +18,8 @@ export function printSimulateNotes(
   if (isDefaultExample && server && !messages && !rounds && !phases) {
     context.notify({ kind: "server-of-example", sids: server });
   }
-  if (format !== "table") return;
+  // The hints name the winner.
+  if (format !== "table" || blank) return;
   const typed = { scenarioArguments: rerunArguments, output };
   const shown = {
     isZooKeeper: (cluster.protocol ?? "zookeeper") === "zookeeper" && !hasOwnLists(cluster),

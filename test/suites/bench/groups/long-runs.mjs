@@ -10,6 +10,8 @@ export function bench() {
       const args = command.split(" ");
       compareCommands(`${command}, 3,000 steps`, [...args, long], [...args, short], 3, "300 steps");
     }
+    const full = ["simulate", "--full", short];
+    compareCommands("300 steps as a blank table", [...full, "--blank"], full, 3, "the key");
     compareCommands("3,000 steps as a page", ["simulate", "-f", "html", long], ["simulate", long], 3, "the table");
   });
 }

@@ -114,7 +114,10 @@ function renderRowsBelow(row: Row, context: RowContext): ElectionTableRow[] {
   return (row.data ?? []).map((data) => renderDataRow(data, context));
 }
 
-function renderDataRow(data: DataRow, { messages, notation, hasMeanings = false }: RowContext): ElectionTableRow {
+export function renderDataRow(
+  data: DataRow,
+  { messages, notation, hasMeanings = false }: RowContext,
+): ElectionTableRow {
   const { field, values } = data;
   const cells = values.map((value) => {
     if (value === undefined) return { text: "" };
@@ -128,12 +131,12 @@ function renderDataRow(data: DataRow, { messages, notation, hasMeanings = false 
   return hasMeanings ? addDataMeanings(rendered, data) : rendered;
 }
 
-function withStepNumber(label: string, cause: RowCause): string {
+export function withStepNumber(label: string, cause: RowCause): string {
   return cause.kind === "step" && cause.number !== undefined ? `${cause.number}. ${label}` : label;
 }
 
 /** Consequences of a step are indented. The step itself and rows with a log timestamp are not. */
-function isConsequence(cause: RowCause): boolean {
+export function isConsequence(cause: RowCause): boolean {
   switch (cause.kind) {
     case "first": // "at first"
     case "step": // "S3 fails"
