@@ -115,7 +115,7 @@ export const messages = {
   finishedLessons: "You have finished {finished} of {count} lessons. Only this browser stores your progress.",
   newMaterial: "new material",
   forget: "Forget my progress",
-  askForget: "Delete all your scores and answers? You cannot undo this.",
+  askForget: "Delete all your scores, answers and steps? You cannot undo this.",
   confirmForget: "Delete",
 
   // A lesson.

@@ -107,7 +107,7 @@ export const messages: PageMessages = {
   finishedLessons: "共 {count} 课，已学完 {finished} 课。进度只保存在这个浏览器里。",
   newMaterial: "有新内容",
   forget: "清除学习进度",
-  askForget: "要删除全部成绩和答题记录吗？删除后无法恢复。",
+  askForget: "要删除全部成绩、答题记录和练习步骤吗？删除后无法恢复。",
   confirmForget: "删除",
 
   lessonParts: "本课的环节",

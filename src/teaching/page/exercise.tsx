@@ -9,6 +9,7 @@ import { type Change, findSceneAfter, formatChanges } from "./changes.ts";
 import type { Run, Runner } from "./engine.ts";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { createMoves } from "./moves.ts";
+import type { SaveProgress } from "./progress.ts";
 import { Stage, type StageProps } from "./stage.tsx";
 import { fillIn, keepVotesWhole } from "./text.ts";
 
@@ -21,9 +22,10 @@ interface Props {
   readonly stage: StageProps;
   readonly runWith: Runner;
   readonly onShow: (fields: Address, scene: number | undefined, plays: boolean) => void;
+  readonly onSave: SaveProgress;
 }
 
-export function Exercise({ exercise, run, isSolution, language, stage, runWith, onShow }: Props) {
+export function Exercise({ exercise, run, isSolution, language, stage, runWith, onShow, onSave }: Props) {
   const { animation, index, messages } = stage;
   const [hasHint, setHint] = useState(false);
   const [isHurrying, setHurrying] = useState(false);
@@ -45,7 +47,12 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     setHurrying(plays);
     onShow(fields, plays ? first : undefined, plays);
   };
-  const showSteps = ({ changes }: Run, first?: number) => show({ changes: formatChanges(changes) }, first);
+  /** Only a move is stored, so that opening someone else's link does not replace the learner's steps. */
+  const showSteps = (next: Run, first?: number) => {
+    const changes = formatChanges(next.changes);
+    onSave({ steps: { [exercise.id]: changes } });
+    show({ changes }, first);
+  };
   const sceneAfter = (next: Run, step: Change | undefined) =>
     step && findSceneAfter(next.animation(language).scenes, step);
   /** A step is added at the end of the run, so the reason for a refusal is true of the last scene. */

@@ -7,7 +7,7 @@ import { splitAtCommands } from "../paragraph.ts";
 import { Answers, Verdict } from "./answers.tsx";
 import { ClosingPicture, Figure } from "./figure.tsx";
 import { useKeys, useViewStart } from "./hooks.ts";
-import { saveAnswers, saveScore } from "./progress.ts";
+import type { SaveProgress } from "./progress.ts";
 import { fillIn, keepVotesWhole } from "./text.ts";
 
 interface Props {
@@ -68,12 +68,14 @@ interface QuestionsProps extends Props {
   readonly lesson: PageLesson;
   /** The index of the user's choice, for each answered question. */
   readonly given: readonly number[];
-  readonly onGiven: (given: readonly number[]) => void;
+  readonly onSave: SaveProgress;
 }
 
 export function Questions({ lesson: { id, questions, more }, given, next, messages, ...on }: QuestionsProps) {
   const count = questions.length;
-  const [index, setIndex] = useState(Math.min(given.length, count - 1));
+  const [wanted, setIndex] = useState(Math.min(given.length, count - 1));
+  // Another tab may have deleted the answers.
+  const index = Math.min(wanted, given.length);
   const section = useRef<HTMLElement>(null);
   const nextButton = useRef<HTMLButtonElement>(null);
   const choiceFor = (asked: number) => questions[asked]?.choices[given[asked] ?? -1];
@@ -83,7 +85,7 @@ export function Questions({ lesson: { id, questions, more }, given, next, messag
     if (!chosen) return;
     nextButton.current?.focus({ preventScroll: true });
     section.current?.scrollIntoView({ block: "nearest" });
-  }, [given]);
+  }, [given.length]);
   const question = questions[index];
   if (!question) throw new RangeError(`no question ${index}`);
 
@@ -92,14 +94,11 @@ export function Questions({ lesson: { id, questions, more }, given, next, messag
   const back = index === 0 ? on.onBack : () => setIndex(index - 1);
   const forward = isLast ? on.onNext : () => setIndex(index + 1);
   const answer = (choice: number, isRight: boolean) => {
-    on.onGiven([...given, choice]);
-    if (isLast) saveScore(id, { right: right + Number(isRight), of: count });
-    else saveAnswers(id, [...given, choice]);
+    const score = { right: right + Number(isRight), of: count };
+    setIndex(index);
+    on.onSave({ answers: { [id]: [...given, choice] }, done: isLast ? { [id]: score } : {} });
   };
-  const startAgain = () => {
-    on.onGiven([]);
-    setIndex(0);
-  };
+  const startAgain = () => on.onSave({ answers: { [id]: [] } });
   return (
     <>
       <main class="lesson" key={index}>

@@ -1,11 +1,16 @@
 /**
- * The learner's progress, in the browser's storage. The key and `done` are released, and must keep working. The value is
- * JSON, such as `{"done":{"majority":{"right":2,"of":3}},"answers":{"vote":[1]}}`, with the lesson ids of `learn --json`.
+ * The learner's progress, in the browser's storage. The key and the fields are released, and must keep working. The value is
+ * JSON, such as `{"done":{"majority":{"right":2,"of":3}},"answers":{"vote":[1]},"steps":{"noMajority":"fail-1@0"}}`.
  */
-interface Progress {
+import { useLayoutEffect, useState } from "preact/hooks";
+
+export interface Progress {
+  /** By the lesson ids of `learn --json`: the score of the last finished quiz. */
   readonly done: Readonly<Record<string, Score>>;
-  /** For each unfinished quiz, the index of each choice made so far. */
+  /** By lesson id: the index of each choice in the latest quiz, finished or not. */
   readonly answers: Readonly<Record<string, readonly number[]>>;
+  /** By exercise id: the learner's steps, as `formatChanges` writes them. */
+  readonly steps: Readonly<Record<string, string>>;
 }
 
 interface Score {
@@ -13,22 +18,75 @@ interface Score {
   readonly of: number;
 }
 
+/** New entries. An empty list of answers or steps deletes the old one. */
+export type SaveProgress = (added: Partial<Progress>) => void;
+
 const storageKey = "zk-elect:progress:1";
+const noProgress: Progress = { done: {}, answers: {}, steps: {} };
+
+/**
+ * All tabs show the same progress. If the storage is blocked or full, the progress lasts until the page is closed.
+ * `onForgotten` is called when another tab has deleted it.
+ */
+export function useProgress(onForgotten: () => void) {
+  const [progress, setProgress] = useState(loadProgress);
+  useLayoutEffect(() => {
+    const onStorage = ({ key, newValue }: StorageEvent) => {
+      if (key !== storageKey && key !== null) return;
+      setProgress(loadProgress());
+      if (newValue === null) onForgotten();
+    };
+    // A page that Back takes from the browser's cache has missed the events.
+    const onShow = ({ persisted }: PageTransitionEvent) => persisted && setProgress(loadProgress());
+    addEventListener("storage", onStorage);
+    addEventListener("pageshow", onShow);
+    return () => {
+      removeEventListener("storage", onStorage);
+      removeEventListener("pageshow", onShow);
+    };
+  });
+  const save: SaveProgress = (added) => {
+    setProgress(addTo(progress, added));
+    saveProgress(added);
+  };
+  const forget = () => {
+    setProgress(noProgress);
+    tryStorage(() => localStorage.removeItem(storageKey));
+  };
+  return { progress, save, forget };
+}
 
 /** Blocked or damaged storage counts as empty. */
 export function loadProgress(): Progress {
+  return tryStorage(() => keepValidEntries(JSON.parse(localStorage.getItem(storageKey) ?? ""))) ?? noProgress;
+}
+
+export function saveProgress(added: Partial<Progress>): void {
+  tryStorage(() => localStorage.setItem(storageKey, JSON.stringify(addTo(loadProgress(), added))));
+}
+
+function tryStorage<Result>(use: () => Result): Result | undefined {
   try {
-    const { done, answers } = JSON.parse(localStorage.getItem(storageKey) ?? "");
-    return {
-      done: keepValid<Score>(done, (score) => isCount(score?.right) && isCount(score?.of)),
-      answers: keepValid<number[]>(
-        answers,
-        (given) => Array.isArray(given) && given.length > 0 && given.every(isCount),
-      ),
-    };
+    return use();
   } catch {
-    return { done: {}, answers: {} };
+    return undefined;
   }
+}
+
+function addTo({ done, answers, steps }: Progress, added: Partial<Progress>): Progress {
+  return keepValidEntries({
+    done: { ...done, ...added.done },
+    answers: { ...answers, ...added.answers },
+    steps: { ...steps, ...added.steps },
+  });
+}
+
+function keepValidEntries({ done, answers, steps }: Partial<Progress>): Progress {
+  return {
+    done: keepValid(done, (score) => isCount(score?.right) && isCount(score?.of)),
+    answers: keepValid(answers, (given) => Array.isArray(given) && given.length > 0 && given.every(isCount)),
+    steps: keepValid(steps, (changes) => typeof changes === "string" && changes !== ""),
+  };
 }
 
 function keepValid<Value>(stored: Record<string, Value> | undefined, isValid: (value: Value | null) => boolean) {
@@ -37,29 +95,4 @@ function keepValid<Value>(stored: Record<string, Value> | undefined, isValid: (v
 
 function isCount(value: number | undefined): boolean {
   return value !== undefined && Number.isSafeInteger(value) && value >= 0;
-}
-
-/** The score replaces the lesson's answers, so the next visit asks the questions again. */
-export function saveScore(lessonId: string, score: Score): void {
-  const { done, answers } = loadProgress();
-  const { [lessonId]: _, ...otherAnswers } = answers;
-  save({ done: { ...done, [lessonId]: score }, answers: otherAnswers });
-}
-
-export function saveAnswers(lessonId: string, given: readonly number[]): void {
-  const { done, answers } = loadProgress();
-  save({ done, answers: { ...answers, [lessonId]: given } });
-}
-
-/** The caller must have just read the storage, because another tab may have changed it. */
-function save(progress: Progress): void {
-  try {
-    localStorage.setItem(storageKey, JSON.stringify(progress));
-  } catch {
-    // The course also works if the storage is blocked or full.
-  }
-}
-
-export function forgetProgress(): void {
-  localStorage.removeItem(storageKey);
 }

@@ -1,7 +1,7 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { afterEach, expect, test, vi } from "vitest";
-import { loadProgress, saveAnswers, saveScore } from "../../../src/teaching/page/progress.ts";
+import { loadProgress, saveProgress } from "../../../src/teaching/page/progress.ts";
 
 const key = "zk-elect:progress:1";
 
@@ -19,16 +19,15 @@ test("the page reads the progress that a browser has stored, and adds to it in t
   const stored = { majority: { right: 2, of: 3 }, vote: { right: 2, of: 2 } };
   useStorage(items);
   expect(loadProgress().done).toEqual(stored);
-  saveScore("rounds", { right: 0, of: 3 });
+  saveProgress({ done: { rounds: { right: 0, of: 3 } } });
   expect(JSON.parse(items[key])).toMatchObject({ done: { ...stored, rounds: { right: 0, of: 3 } } });
 });
 
-test("a quiz's answers are kept until its score replaces them", () => {
-  useStorage({});
-  saveAnswers("vote", [1]);
-  saveAnswers("rounds", [0, 2]);
-  saveScore("rounds", { right: 1, of: 3 });
-  expect(loadProgress()).toEqual({ done: { rounds: { right: 1, of: 3 } }, answers: { vote: [1] } });
+test("new answers and steps join the unfinished answers of 2.0.0, and empty ones delete an entry", () => {
+  useStorage({ [key]: '{"done":{},"answers":{"vote":[1],"rounds":[0,2]}}' });
+  saveProgress({ steps: { noMajority: "fail-1@0", observers: "fail-4@0" } });
+  saveProgress({ answers: { rounds: [] }, steps: { observers: "" } });
+  expect(loadProgress()).toEqual({ done: {}, answers: { vote: [1] }, steps: { noMajority: "fail-1@0" } });
 });
 
 test.each([
@@ -40,8 +39,10 @@ test.each([
   '{"done":{"vote":null}}',
   '{"done":{"vote":{"right":-1,"of":2}}}',
   '{"done":{"vote":{"right":"2","of":2}}}',
+  '{"steps":{"noMajority":["fail-1@0"]}}',
 ])("the page replaces the damaged progress %j", (text) => {
   useStorage({ [key]: text });
-  saveScore("rounds", { right: 1, of: 3 });
-  expect(loadProgress().done).toEqual({ rounds: { right: 1, of: 3 } });
+  const done = { rounds: { right: 1, of: 3 } };
+  saveProgress({ done });
+  expect(loadProgress()).toEqual({ done, answers: {}, steps: {} });
 });

@@ -105,14 +105,15 @@ class Session {
     return pathToFileURL(file).href;
   }
 
-  /** Opens a tab. Motion is reduced by default, so each scene is complete at once and a change does not start autoplay. */
+  /** Opens a window. Motion is reduced by default, so each scene is complete at once and a change does not start autoplay. */
   async newPage(options = {}) {
-    const page = await this.#browser.newPage({
-      viewport: desktop,
-      reducedMotion: "reduce",
-      locale: "en-US",
-      ...options,
-    });
+    const defaults = { viewport: desktop, reducedMotion: "reduce", locale: "en-US" };
+    return this.newTab(await this.#browser.newContext({ ...defaults, ...options }));
+  }
+
+  /** The tabs of one context share their storage. */
+  async newTab(context) {
+    const page = await context.newPage();
     page.on("pageerror", (error) => this.problems.push(`${page.url()}: ${error.stack}`));
     page.on("console", (message) => this.check(message.type() !== "error", `${page.url()}: ${message.text()}`));
     page.on("request", (request) =>

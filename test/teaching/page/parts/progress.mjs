@@ -18,17 +18,21 @@ export async function run(session) {
     await page.waitForSelector(".cards");
     return readList();
   };
+  const [key] = Object.keys(stored);
+  const openWith = async (progress) => {
+    await page.evaluate((item) => localStorage.setItem(...item), [key, progress]);
+    await page.reload();
+    await page.waitForSelector("main");
+  };
   const untouched = ["Start lesson 1 ›"];
 
-  await page.evaluate((items) => Object.assign(localStorage, items), stored);
+  await openWith(stored[key]);
   session.checkEqual(await answerLesson3(2), ["Continue with lesson 3 ›", "✓ 2/3", "✓ 2/2"], "an unfinished lesson");
   await load(page, `${session.playground}#show=3&part=questions`);
   session.checkEqual(await page.textContent(".question .quiet"), "Question 3 of 3", "the question after a reload");
   session.checkEqual(await answerLesson3(1), ["Continue with lesson 4 ›", "✓ 2/3", "✓ 2/2", "✓ 2/3"], "a finished one");
   const older = JSON.stringify({ done: { logs: { right: 1, of: 2 }, live: { right: 2, of: 2 } } });
-  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [Object.keys(stored)[0], older]);
-  await page.reload();
-  await page.waitForSelector(".cards");
+  await openWith(older);
   const withNewQuestions = ["Start lesson 1 ›", "✓ 1/2 new material", "✓ 2/2"];
   session.checkEqual(await readList(), withNewQuestions, "a finished lesson that has gained questions");
   for (const action of ["forget", "cancel", "forget"]) await clickAction(page, action);
@@ -37,11 +41,10 @@ export async function run(session) {
   session.checkEqual(await readList(), untouched, "the list after forgetting");
   session.checkEqual(await page.evaluate(() => localStorage.length), 0, "stored items after forgetting");
 
-  await page.evaluate(([key]) => localStorage.setItem(key, "{"), Object.keys(stored));
+  await openWith("{");
   session.checkEqual(await answerLesson3(3), [...untouched, "✓ 2/3"], "damaged storage");
 
-  const outdated = JSON.stringify({ answers: { rounds: [9] } });
-  await page.evaluate(([key, value]) => localStorage.setItem(key, value), [Object.keys(stored)[0], outdated]);
+  await openWith(JSON.stringify({ answers: { rounds: [9] } }));
   session.checkEqual(await answerLesson3(3), [...untouched, "✓ 2/3"], "an answer that no question offers");
 
   await page.addInitScript(() =>

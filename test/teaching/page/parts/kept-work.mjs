@@ -1,0 +1,109 @@
+// Leaves an exercise and a quiz in several ways and comes back, also with a second tab open.
+import { clickAction, clickServer, load, nextPaint, readMarks } from "../session.mjs";
+
+export async function run(session) {
+  await keepSteps(session);
+  await keepAnswers(session);
+  await forgetInOtherTabs(session);
+  await finishCourse(session);
+  return "steps and answers are kept until they are forgotten in any tab, and the finished course leads on";
+}
+
+const exercise = "#show=7&screen=1&part=exercise";
+const quiz = "#show=3&part=questions";
+
+async function readAttempt(page) {
+  await page.waitForSelector(".task");
+  await page.evaluate(nextPaint);
+  return [...(await page.locator(".taken").allTextContents()), await page.getAttribute(".task", "data-outcome")];
+}
+
+async function keepSteps(session) {
+  const page = await session.open(session.playground + exercise);
+  const check = async (expected, when) => session.checkEqual(await readAttempt(page), expected, `the steps ${when}`);
+  const solved = ["Restart S3", "Fail S1", "solved"];
+  await clickServer(page, 3);
+  await page.goBack();
+  await check(["open"], "after the browser's Back");
+  for (const sid of [3, 1]) await clickServer(page, sid);
+
+  await page.click(".parts a:text-is('7.1')");
+  await page.click(".parts a:text-is('Exercise')");
+  await check(solved, "after rereading the text");
+  await page.click(".next");
+  await page.click(".back");
+  await check(solved, "after Continue and Back");
+  await load(page, `${session.playground}#show=3&screen=2&part=exercise`);
+  await check(["open"], "of another exercise");
+  await load(page, `${session.playground}${exercise}&changes=fail-1@2`);
+  await check(["Fail S1", "open"], "of someone else's link");
+  await clickAction(page, "solution");
+  await page.goto("about:blank");
+  await load(page, session.playground + exercise);
+  await check(solved, "on the next visit");
+
+  await clickAction(page, "tryAgain");
+  await load(page, session.playground + exercise);
+  await check(["open"], "after Try again");
+}
+
+async function keepAnswers(session) {
+  const page = await session.open(session.playground + quiz);
+  const marks = [];
+  for (const isLast of [false, false, true]) {
+    await page.click(".answer");
+    marks.push(await readMarks(page));
+    if (!isLast) await page.click(".next");
+  }
+  await page.reload();
+  session.checkEqual(await page.textContent(".result b"), "You got 2 of 3 right.", "the score after a reload");
+  for (const expected of marks.reverse()) {
+    session.checkEqual(await readMarks(page), expected, "an answer after a reload");
+    await page.click(".back");
+  }
+  await load(page, session.playground + quiz);
+  await page.click(".result button");
+  await page.reload();
+  session.checkEqual(await page.textContent(".question .quiet"), "Question 1 of 3", "a reload after Answer again");
+  await page.click(".course-link");
+  session.checkEqual(await page.textContent(".score"), "✓ 2/3", "the score while the quiz is answered again");
+}
+
+async function forgetInOtherTabs(session) {
+  const list = await session.open(`${session.playground}#show=lessons`);
+  const answering = await session.newTab(list.context());
+  await load(answering, session.playground + quiz);
+  for (const control of [".answer", ".next", ".answer", ".next"]) await answering.click(control);
+  const solving = await session.newTab(list.context());
+  await load(solving, session.playground + exercise);
+  await clickServer(solving, 3);
+
+  for (const action of ["forget", "delete"]) await clickAction(list, action);
+  await solving.waitForSelector(".taken", { state: "detached" });
+  await answering.waitForSelector("text=Question 1 of 3");
+  await answering.click(".answer");
+  session.checkEqual((await readMarks(answering)).length > 0, true, "whether the first answer is marked");
+  const stored = await answering.evaluate(() => Object.values(localStorage).map((text) => JSON.parse(text)));
+  session.checkEqual(stored, [{ done: {}, answers: { rounds: [0] }, steps: {} }], "the progress after forgetting");
+}
+
+async function finishCourse(session) {
+  const page = await session.open(`${session.playground}#show=lessons`);
+  const finish = async (lesson) => {
+    await load(page, `${session.playground}#show=${lesson}&part=questions`);
+    await page.click(".answer");
+    while (!(await page.isVisible(".result"))) for (const control of [".next", ".answer"]) await page.click(control);
+    await load(page, `${session.playground}#show=lessons`);
+    return page.locator(".intro a").allTextContents();
+  };
+  session.checkEqual(await finish(15), ["Start lesson 1 ›"], "the links before the last lesson");
+  session.checkEqual(
+    await finish(16),
+    ["Start lesson 1 ›", "What to try next ›"],
+    "the links after only the last ones",
+  );
+  for (let lesson = 1; lesson < 14; lesson++) await finish(lesson);
+  session.checkEqual(await finish(14), ["What to try next ›"], "the links after all lessons");
+  await page.click(".intro a");
+  await page.waitForSelector("h1:text-is('What to try next')");
+}
