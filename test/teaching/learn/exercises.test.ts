@@ -106,6 +106,15 @@ sampleEach<[ExerciseId, string, string]>([
   expect(say(id, steps)).toContain(verdict);
 });
 
+slowTest("in every order of starts, S4 is said to be beaten only if it was among the first three", () => {
+  const misses = [...explore("startOrder", 4)].filter(([, { state }]) => state === "missed");
+  expect(misses).toHaveLength(16);
+  for (const [steps] of misses) {
+    const isInTime = steps.split("; ").indexOf("start 4") < 2;
+    expect(say("startOrder", steps), steps).toContain(isInTime ? "S5 beat S4" : "S4 was not running in time");
+  }
+});
+
 slowTest("of all splits, the judge accepts those after which two servers are LEADING, and names who leads", () => {
   const solutions = listAllowedSteps("growByTwo").filter((split) => {
     const { result } = simulateScenario(toDescription(scenarioAfter(getExercise("growByTwo"), [split])));

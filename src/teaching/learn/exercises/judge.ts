@@ -2,6 +2,7 @@
 import { conclusionOf } from "../../../core/explain/conclusion.ts";
 import type { Loss } from "../../../core/explain/explanation.ts";
 import { sidsOf } from "../../../core/lists.ts";
+import { timelineOf } from "../../../core/timeline/timeline.ts";
 import { isQuorum } from "../../../core/trace/cluster/quorum.ts";
 import { parseStep, serversOf } from "../../../core/trace/parse-step.ts";
 import type { Step, ZooKeeperView } from "../../../core/trace/trace-view.ts";
@@ -84,7 +85,8 @@ function findMiss({ goal }: Exercise, leaders: readonly number[], view: ZooKeepe
   if (answer.kind !== "none" && answer.leader !== goal.leader) {
     const loss = others.find(({ sid }) => sid === goal.leader);
     if (!loss) return { kind: "still-serving", leader: answer.leader };
-    return answer.kind === "in-office" ? { kind: "no-election", leader: answer.leader } : toMiss(loss, answer.leader);
+    if (answer.kind === "in-office") return { kind: "no-election", leader: answer.leader };
+    return toMiss(loss, answer.leader, view);
   }
   if (answer.kind === "none" && goal.leader !== null) {
     if (isQuorum(answer.support)) return { kind: "no-majority-side" };
@@ -93,8 +95,11 @@ function findMiss({ goal }: Exercise, leaders: readonly number[], view: ZooKeepe
   return undefined;
 }
 
-function toMiss({ sid, criterion, own, winner }: Loss, leader: number): Miss {
+function toMiss({ sid, criterion, own, winner }: Loss, leader: number, view: ZooKeeperView): Miss {
   const rivals = { leader, wanted: sid };
+  // A `Loss` also compares the vote of a server that started after the election, to show that it would have lost.
+  const decision = timelineOf(view).terms.findLast((term) => term.sid === leader)?.decision;
+  if (decision && view.servers.of(sid, decision.index)?.presence !== "up") return { ...rivals, kind: "absent" };
   if (criterion === "peerEpoch" && own && winner) {
     return { ...rivals, kind: "epoch", higher: String(winner.peerEpoch), lower: String(own.peerEpoch) };
   }
