@@ -54,7 +54,8 @@ export type Engine = (description: unknown, changes: readonly Change[], exercise
 export type Runner = (changes: readonly Change[]) => Run | undefined;
 
 const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize, verdicts };
-const catalogues: Readonly<Record<string, typeof english>> = {
+type Catalogue = typeof english;
+const catalogues: Readonly<Record<string, Catalogue>> = {
   "zh-CN": {
     messages: simplifiedElectionTable,
     animationMessages: simplifiedAnimation,
@@ -68,6 +69,28 @@ const catalogues: Readonly<Record<string, typeof english>> = {
     verdicts: traditionalVerdicts,
   },
 };
+
+const catalogueOf = (language: string) => catalogues[language] ?? english;
+
+/** In an exercise, the learner's first step is number 1, and the steps of the setup have no number. */
+function numberAfterSetup(catalogue: Catalogue, setupSteps: number): Catalogue {
+  const { messages, resizeMessages } = catalogue;
+  const renumber = (step: number | undefined) =>
+    step !== undefined && step > setupSteps ? step - setupSteps : undefined;
+  return {
+    ...catalogue,
+    messages: {
+      ...messages,
+      withStepNumber: (step, label) => (step > setupSteps ? messages.withStepNumber(step - setupSteps, label) : label),
+      decidingValue: (value) => messages.decidingValue({ ...value, step: renumber(value.step) }),
+    },
+    resizeMessages: {
+      ...resizeMessages,
+      whySplit: (step, quorums) => resizeMessages.whySplit(renumber(step), quorums),
+      risk: (step, lists) => resizeMessages.risk(renumber(step) ?? 0, lists),
+    },
+  };
+}
 
 const engine: Engine = (description, requested, exercise) => {
   if (exercise) return runExercise(exercise, keepAppendedSteps(exercise, requested));
@@ -90,31 +113,34 @@ function runExercise(exercise: PageExercise, steps: readonly Change[]): Run | un
   if (!run) return undefined;
   const view = new TraceView(run.trace());
   const verdict = judge(exercise, view);
-  const describe = (language: string) => (catalogues[language] ?? english).verdicts.describeVerdict(verdict);
+  const describe = (language: string) => catalogueOf(language).verdicts.describeVerdict(verdict);
   if (verdict.state === "refused") {
     const before = runExercise(exercise, run.changes.slice(0, -1));
     return before && { ...before, refusal: describe };
   }
+  const setupSteps = countSetupSteps(exercise);
+  const wordingOf = (language: string) => numberAfterSetup(catalogueOf(language), setupSteps);
   const frame = (whole: Animation, language: string) => {
-    const start = whole.scenes.findLast(({ moment }) => moment?.steps === countSetupSteps(exercise));
+    const start = whole.scenes.findLast(({ moment }) => moment?.steps === setupSteps);
     if (!start) throw new Error("no scene shows the setup of the exercise");
     const played = whole.scenes.slice(whole.scenes.indexOf(start) + 1);
     // An exercise plays too fast for its captions to be read, so the last one repeats what explains the winner.
-    const { messages } = catalogues[language] ?? english;
+    const { messages } = wordingOf(language);
     const origins = describeDecidingValues(view, messages).filter(({ step }) => step === view.steps.length);
     const caption = messages.sentences([describe(language), ...origins.map(({ text }) => text)]);
     const result = played.slice(-1).map((end) => holdPicture(end, caption));
     return { ...whole, scenes: [holdPicture(start, exercise.situation), ...played, ...result] };
   };
-  return { ...present(run, frame), state: verdict.state };
+  return { ...present(run, wordingOf, frame), state: verdict.state };
 }
 
 function present(
   { cluster, changes, skipped, trace }: SimulatedRun,
+  wordingOf = catalogueOf,
   frame = (whole: Animation, _language: string) => whole,
 ): Run {
   const animate = (language: string) => {
-    const { messages, animationMessages, resizeMessages } = catalogues[language] ?? english;
+    const { messages, animationMessages, resizeMessages } = wordingOf(language);
     const view = new TraceView(trace());
     const title = changes.length > 0 ? animationMessages.changedRun : titleOf(view.trace.header, language);
     const wording = { messages, signs: symbolsFor(false), title };

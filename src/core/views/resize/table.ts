@@ -138,7 +138,7 @@ function planRounds(view: ZooKeeperView, options: ResizeTableOptions): PlannedRo
 }
 
 function labelStep(number: number, action: StepAction, { messages }: Wording): string {
-  return `${number}. ${describeStepWithSides(action, messages)}`;
+  return messages.withStepNumber(number, describeStepWithSides(action, messages));
 }
 
 /** Undefined for a server that has never run. */

@@ -88,7 +88,7 @@ const gap = "______";
 
 function renderBlankRows(row: Row, context: BlankContext): ElectionTableRow[] {
   const { cause } = row;
-  const label = withStepNumber(formatBlankLabel(row, context), cause);
+  const label = withStepNumber(formatBlankLabel(row, context), cause, context.messages);
   // A row without cells would give away that a write is refused, or that nobody leads.
   const isOnlySplit = isLabelOnly(row) && cause.kind === "step" && !cause.refusal;
   const blankRow: ElectionTableRow = {

@@ -67,7 +67,7 @@ function renderRow(row: Row, above: Row | undefined, context: RowContext): Elect
   if (isLabelOnly(row)) return renderLabelOnlyRow(row, context);
   const { cause } = row;
   const { messages } = context;
-  const label = withStepNumber(formatRowLabel(cause, messages, context), cause);
+  const label = withStepNumber(formatRowLabel(cause, messages, context), cause, messages);
   const rendered = {
     label: row.isFirstRound ? messages.withFirstRound(label) : label,
     ...(cause.kind === "first" && { isInitialState: true }),
@@ -92,7 +92,7 @@ function renderUnfolded(row: Row, above: Row | undefined, context: RowContext): 
 function renderLabelOnlyRow(row: Row, context: RowContext): ElectionTableRow {
   const { cause } = row;
   return {
-    label: withStepNumber(formatLabelWithoutCells(cause, context.messages, context), cause),
+    label: withStepNumber(formatLabelWithoutCells(cause, context.messages, context), cause, context.messages),
     ...(isConsequence(cause) && { isIndented: true }),
     cells: [],
     line: traceLineOf(row),
@@ -131,8 +131,8 @@ export function renderDataRow(
   return hasMeanings ? addDataMeanings(rendered, data) : rendered;
 }
 
-export function withStepNumber(label: string, cause: RowCause): string {
-  return cause.kind === "step" && cause.number !== undefined ? `${cause.number}. ${label}` : label;
+export function withStepNumber(label: string, cause: RowCause, messages: ElectionTableMessages): string {
+  return cause.kind === "step" && cause.number !== undefined ? messages.withStepNumber(cause.number, label) : label;
 }
 
 /** Consequences of a step are indented. The step itself and rows with a log timestamp are not. */
