@@ -97,7 +97,6 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     if (run.changes.length === 0)
       return exercise.allowed.map((kind) => messages.controls[kind]).join(messages.betweenSentences);
     if (outcome === "open") return fillIn(messages.yourTurn, { standing: stage.caption });
-    if (outcome === "solved" && isSolution) return messages.oneSolution;
     // Nobody could read the scenes' own captions at this speed.
     return isQuick && !outcome ? `${labels[shownStep - 1]} …` : stage.caption;
   };

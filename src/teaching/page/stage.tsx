@@ -128,7 +128,8 @@ export function Stage({
     else on.onServer(picked === selected ? undefined : nameInAddress(picked));
   };
 
-  useEffect(() => {
+  // Unlike `useEffect`, this cancels the timer at once, so that it cannot undo a click that has just left the scene.
+  useLayoutEffect(() => {
     if (!isPlaying) return;
     if (index === last) return on.onPlaying(false);
     const delayMs = exercise?.isQuick ? glanceMs(scene) : readingMs(caption + findNewDetail(scene, scenes[index - 1]));

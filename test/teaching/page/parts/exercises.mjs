@@ -19,6 +19,8 @@ export async function run(session) {
   await checkMotion(session);
   await keepOwnSteps(session);
   for (const viewport of [desktop, { width: 360, height: 740 }]) await checkLateClicks(session, viewport);
+  await checkDueScene(session);
+  await checkTruth(session);
   await checkSolutions(session);
   return `one exercise is solved by mouse and one by keyboard, and ${places.length} solutions win and fit a phone`;
 }
@@ -145,6 +147,52 @@ async function checkLateClicks(session, viewport) {
   await checkShown(session, page, /Solved!/);
   await page.keyboard.press("ArrowRight");
   session.check(await page.isVisible(".reading"), "the arrow key does not leave a solved exercise");
+}
+
+/** The timer of the next scene fires right after a click on Result, before the browser paints. */
+async function checkDueScene(session) {
+  const page = await session.open(urlOf(session, "7.1"), { reducedMotion: "no-preference" });
+  await page.evaluate(() => {
+    const timers = [];
+    const clearTimeout = (id) => delete timers[id - 1];
+    Object.assign(globalThis, { timers, clearTimeout, setTimeout: (run, ms) => timers.push({ run, ms }) });
+  });
+  await clickServer(page, 3);
+  const isSceneTimer = "({ ms }) => ms >= 400";
+  await page.waitForFunction(`timers.some(${isSceneTimer})`);
+  await page.evaluate(`(async () => {
+    document.querySelector(".forward").click();
+    await Promise.resolve();
+    for (const { run } of timers.filter(${isSceneTimer})) run();
+  })()`);
+  await checkShown(session, page, /^Restart S3 \/ .*Take your next step/);
+}
+
+async function checkTruth(session) {
+  const page = await session.open(urlOf(session, "4.1"));
+  for (const sid of [2, 5, 3, 4]) await clickServer(page, sid);
+  await checkShown(session, page, /Not solved\. S5 leads, and S4 was not running in time/);
+
+  await load(page, urlOf(session, "7.1"));
+  for (const sid of [3, 1]) await clickServer(page, sid);
+  const labels = await page.locator(".election-table-rows text", { hasText: /S\d (fails|is back)/ }).allTextContents();
+  session.checkEqual(labels, ["S3 fails", "1. S3 is back", "2. S1 fails,"], "the steps in the table of 7.1");
+
+  session.checkEqual(await savePicture(page), "Solved! S3 leads.", "the picture of the learner's steps");
+  await clickAction(page, "solution");
+  session.checkEqual(await savePicture(page), "That is a solution.", "the picture of the solution");
+}
+
+/** Returns the caption that the page writes into the picture. */
+async function savePicture(page) {
+  await page.evaluate(() => {
+    globalThis.written = [];
+    CanvasRenderingContext2D.prototype.fillText = (text) => globalThis.written.push(text);
+  });
+  await clickAction(page, "share");
+  await Promise.all([page.waitForEvent("download"), clickAction(page, "save-png")]);
+  await clickAction(page, "close");
+  return page.evaluate(() => globalThis.written.join(" ").trim());
 }
 
 async function checkSolutions(session) {
