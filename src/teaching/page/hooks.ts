@@ -36,7 +36,7 @@ export function useAddress(onLeave: () => void): [Address, Navigate] {
 }
 
 /** These keys move through the scenes even while a list or the slider has the focus. */
-const steppingKeys = ["ArrowLeft", "ArrowRight", "PageUp", "PageDown"];
+const steppingKeys = ["ArrowLeft", "ArrowRight", "PageUp", "PageDown", "Home", "End"];
 
 /** A shortcut is ignored if the focused control, such as a text field, needs that key. */
 export function useKeys(actions: Readonly<Record<string, (() => void) | undefined>>): void {

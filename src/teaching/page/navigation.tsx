@@ -1,4 +1,5 @@
 import type { ComponentChildren } from "preact";
+import { useRef } from "preact/hooks";
 import type { Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageData } from "../html-export/page-data.ts";
@@ -48,12 +49,7 @@ export function Header({
       <nav>
         {example !== undefined && link}
         {example !== undefined && (
-          <select
-            class="examples"
-            aria-label={messages.scenario}
-            value={example}
-            onChange={({ currentTarget }) => on.onShow(currentTarget.value)}
-          >
+          <Menu name="examples" label={messages.scenario} value={example} onChoose={on.onShow}>
             {Object.entries(data.topics?.[language] ?? {}).map(([topic, heading]) => (
               <optgroup key={topic} label={heading}>
                 {data.scenarios
@@ -65,34 +61,29 @@ export function Header({
                   ))}
               </optgroup>
             ))}
-          </select>
+          </Menu>
         )}
         {steps.length >= minStepsInList && (
-          <select
-            class="steps"
-            aria-label={messages.steps}
+          <Menu
+            name="steps"
+            label={messages.steps}
             value={steps.findLast((step) => step.scene <= scene)?.scene}
-            onChange={({ currentTarget }) => on.onScene(Number(currentTarget.value))}
+            onChoose={(chosen) => on.onScene(Number(chosen))}
           >
             {steps.map((step) => (
               <option key={step.scene} value={step.scene}>
                 {step.label}
               </option>
             ))}
-          </select>
+          </Menu>
         )}
-        <select
-          class="languages"
-          aria-label={messages.language}
-          value={language}
-          onChange={({ currentTarget }) => on.onLanguage(currentTarget.value)}
-        >
+        <Menu name="languages" label={messages.language} value={language} onChoose={on.onLanguage}>
           {Object.entries(data.messages).map(([code, { name }]) => (
             <option key={code} value={code} lang={code}>
               {name}
             </option>
           ))}
-        </select>
+        </Menu>
         {on.onShare && (
           <button type="button" class="small" data-action="share" onClick={on.onShare}>
             {messages.share}
@@ -101,6 +92,43 @@ export function Header({
       </nav>
       {children}
     </header>
+  );
+}
+
+interface MenuProps {
+  readonly name: string;
+  readonly label: string;
+  readonly value: string | number | undefined;
+  readonly children: ComponentChildren;
+  readonly onChoose: (value: string) => void;
+}
+
+/**
+ * After a choice, the focus goes to the heading, so that keys control the page again. A closed menu also reports each
+ * entry that ↑, ↓ or a letter passes, so it keeps the focus while such a key is down.
+ */
+function Menu({ name, label, value, children, onChoose }: MenuProps) {
+  const isBrowsing = useRef(false);
+  const endBrowsing = () => {
+    isBrowsing.current = false;
+  };
+  return (
+    <select
+      class={name}
+      aria-label={label}
+      value={value}
+      onKeyDown={({ key, altKey }) => {
+        isBrowsing.current = !altKey && /^(ArrowUp|ArrowDown|\S)$/.test(key);
+      }}
+      onKeyUp={endBrowsing}
+      onPointerDown={endBrowsing}
+      onChange={({ currentTarget }) => {
+        onChoose(currentTarget.value);
+        if (!isBrowsing.current) document.querySelector("h1")?.focus({ preventScroll: true });
+      }}
+    >
+      {children}
+    </select>
   );
 }
 

@@ -55,8 +55,35 @@ export async function run(session) {
   );
   session.check(/^Wrong\. S1 changes its vote/.test((await readScene(page)).caption), "a wrong answer gets no reason");
   session.checkEqual(await page.evaluate(() => document.getAnimations().length), 0, "animations with reduced motion");
+  await checkMenus(session);
   await checkMotion(session);
-  return "keys, slider, quiz and motion work";
+  return "keys, menus, slider, quiz and motion work";
+}
+
+async function checkMenus(session) {
+  const page = await session.open(session.playground);
+  const press = async (...keys) => {
+    for (const key of keys) await page.keyboard.press(key);
+  };
+  const readMenus = async () => [await page.inputValue(".examples"), await page.inputValue(".languages")];
+  for (const [menu, choice] of [
+    [".languages", "zh-CN"],
+    [".examples", "five-server-cold-start"],
+    [".steps", { index: 1 }],
+  ]) {
+    await page.focus(menu);
+    await page.selectOption(menu, choice);
+    session.checkEqual(await readFocus(page), await page.textContent("h1"), `the focus after a choice in ${menu}`);
+    const chosen = await readMenus();
+    await press("End");
+    session.check(await page.isDisabled("footer .next"), `End does not lead to the last scene after ${menu}`);
+    await press("Home");
+    session.checkEqual(await readMenus(), chosen, `the menus after a choice in ${menu}, End and Home`);
+  }
+  await load(page, `${session.playground}#lang=en`);
+  await page.focus(".languages");
+  await press("ArrowDown", "ArrowDown", "Home");
+  session.checkEqual(await page.inputValue(".languages"), "zh-TW", "the language after ↓, ↓ and Home");
 }
 
 async function checkMotion(session) {
