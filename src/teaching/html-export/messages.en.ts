@@ -94,6 +94,8 @@ export const messages = {
   // Sharing.
   share: "Share",
   link: "Link to this moment",
+  linkIsLocal:
+    "This link points to a file on your computer. The receiver needs their own copy of that file, and adds the part from “#” to its address.",
   command: "Command that repeats this run",
   copy: "Copy",
   copied: "Copied",

@@ -88,6 +88,7 @@ export const messages: PageMessages = {
 
   share: "分享",
   link: "指向此刻的链接",
+  linkIsLocal: "这个链接指向你电脑上的文件。对方需要自己有一份这个文件，打开后把链接中从“#”开始的部分加到地址末尾。",
   command: "重现这次运行的命令",
   copy: "复制",
   copied: "已复制",

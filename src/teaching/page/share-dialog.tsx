@@ -25,6 +25,7 @@ export function ShareDialog({ messages, link, run, builtin, title, caption, onCl
   return (
     <dialog ref={dialog} aria-label={messages.share} onClose={onClose}>
       <Copyable name="link" heading={messages.link} text={link} messages={messages} />
+      {link.startsWith("file:") && <p class="quiet file-note">{messages.linkIsLocal}</p>}
       {yaml !== undefined && (
         <>
           <Copyable

@@ -1,4 +1,5 @@
 // Checks that the URL holds the page's state: reloading, the browser's Back and Forward, old links, and the language.
+import { fileURLToPath } from "node:url";
 import { clickAction, load, readLeaders, readScene, recording } from "../session.mjs";
 
 export async function run(session) {
@@ -52,7 +53,21 @@ export async function run(session) {
   await load(page, session.pageOf("trace", recording));
   session.checkEqual(await page.textContent("hgroup p"), "Only 1 of the 4 elections in the logs", "a page of logs");
   await openContents(session, page);
+  await checkSharedLink(session, page);
   return "reload, Back, Forward, old links and the browser's language work";
+}
+
+async function checkSharedLink(session, page) {
+  const warnsAt = async (tab, url) => {
+    await load(tab, url);
+    await clickAction(tab, "share");
+    return (await tab.textContent("dialog")).includes("The receiver needs their own copy");
+  };
+  session.check(await warnsAt(page, session.playground), "a link to a file does not ask for a copy");
+  // The browser gets the file as the answer, so nothing is sent.
+  const hosted = await page.context().newPage();
+  await hosted.route("**", (route) => route.fulfill({ path: fileURLToPath(session.playground) }));
+  session.check(!(await warnsAt(hosted, "http://localhost/")), "a link to a hosted page asks for a copy");
 }
 
 /** Checks that a long run opens at its table of contents. */
