@@ -113,7 +113,7 @@ export function ActionBar({
   const canMissWrite = canWrite && selected !== undefined && scene.cells[selected]?.shape === "follows";
   const warning = refusal ? messages.refusals[refusal] : notice;
   return (
-    <div class="actions" data-asked={selected !== undefined || warning !== undefined}>
+    <div class="actions">
       <p role="status" class={warning && "warning"}>
         {warning ?? (presence ? "" : messages.tryIt)}
       </p>

@@ -43,8 +43,14 @@ async function reachButtons(session) {
     await page.evaluate(nextPaint);
     session.checkEqual(await page.evaluate(findCoveredControls), [], `covered at 375 px in ${what}`);
   };
+  await load(page, session.playground);
+  const [strips, actions] = await Promise.all([".strips", ".actions"].map((one) => page.locator(one).boundingBox()));
+  session.check(strips.y + strips.height <= actions.y, "the buttons cover the strips of the first scene at 375 px");
   for (const language of ["en", "zh-CN", "zh-TW"]) {
-    await load(page, `${session.playground}#scene=99&lang=${language}`);
+    for (const scene of [1, 99]) {
+      await load(page, `${session.playground}#scene=${scene}&lang=${language}`);
+      await check(`scene ${scene} of the first example in ${language}, with no server selected`);
+    }
     await clickServer(page, 2);
     await check(`the first example in ${language}`);
     await load(page, `${session.playground}#show=10&screen=3&part=exercise&lang=${language}`);
