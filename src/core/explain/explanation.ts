@@ -5,7 +5,7 @@
 
 import type { WipedWinner } from "../messages/election-table.en.ts";
 import type { GroupSupport, Support } from "../trace/cluster/quorum.ts";
-import type { LocalizedText, StepAction, TraceServer, Vote } from "../trace/format/events.ts";
+import type { EpochBeginning, LocalizedText, StepAction, TraceServer, Vote } from "../trace/format/events.ts";
 import type { TimeWithoutService } from "../trace/trackers/outages.ts";
 import type { Stuck } from "../trace/trackers/stuck-servers.ts";
 import type {
@@ -328,6 +328,8 @@ export interface Explanation extends Partial<TimeWithoutService> {
   readonly others: readonly Loss[];
   /** The outcome of each transaction that a leader change affected, or that is still uncommitted at the end. */
   readonly transactions: readonly Fate[];
+  /** Present if what the servers exchange depends on where an epoch began, and their starting values do not prove that. */
+  readonly assumedPast?: readonly EpochBeginning[];
   readonly unknown: readonly Unknown[];
   /** Present if a simulation elects a wiped server that real servers would not elect. Give the servers epoch 1. */
   readonly wipedWinner?: WipedWinner;

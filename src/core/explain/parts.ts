@@ -52,7 +52,7 @@ export function buildPart(section: Section, index: number, traceContext: PartCon
     ),
     ...waitFacts(firstLine, endLine, eventIndex),
     ...decisionFacts(section, context),
-    ...buildPhaseFacts(section, header, eventIndex),
+    ...buildPhaseFacts(section, header, eventIndex, transactions.resent),
     ...buildEpochAndCommitFacts(section, context),
     ...buildLoggedFacts(section, header, eventIndex),
     ...transactions.facts.filter(({ line }) => line >= firstLine && line < endLine).map(({ fact }) => fact),

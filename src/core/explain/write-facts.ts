@@ -146,5 +146,10 @@ export type Fate = Readonly<{
   inTree?: readonly number[];
   /** If `kind` is "undone": true if the leader won against servers with a higher zxid, because it had a newer epoch. */
   byEpoch?: true;
+  /**
+   * If `kind` is "open" although a quorum has the transactions: whether their acknowledgements are still on their way to
+   * the leader, or something has kept them from it.
+   */
+  acks?: "on-their-way" | "missing";
   events: readonly number[];
 }>;

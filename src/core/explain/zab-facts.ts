@@ -67,6 +67,8 @@ export interface SynchronizedFact extends OfServer {
    * transaction log. Absent if there are none.
    */
   readonly inTree?: readonly ZxidRange[];
+  /** The `discarded` transactions that the leader has not committed yet, and sends again at once. Absent if there are none. */
+  readonly resent?: readonly ZxidRange[];
   readonly received: readonly ZxidRange[];
   /** True if the learner has saved the leader's data and the new currentEpoch, and has acknowledged NEWLEADER. */
   readonly written: boolean;

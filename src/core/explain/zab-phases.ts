@@ -2,6 +2,7 @@ import { sidsOf, sortUnique } from "../lists.ts";
 import type { Section } from "../rounds/round-log.ts";
 import { supportOf } from "../trace/cluster/quorum.ts";
 import type { EpochEvent, Header, PhaseEvent } from "../trace/format/events.ts";
+import { type Removal, toZxidRange } from "../writes/ledger.ts";
 import { rangeOf } from "../writes/zxid-set.ts";
 import type { EventIndex } from "./event-index.ts";
 import type { LoggedFact } from "./write-facts.ts";
@@ -11,10 +12,11 @@ export function buildPhaseFacts(
   section: Section,
   header: Header,
   eventIndex: EventIndex,
+  resent: readonly Removal[],
 ): (DiscoveredFact | SynchronizedFact | AcknowledgedFact)[] {
   return [
     ...section.epochs.flatMap((event) => buildDiscoveredFact(event, section, eventIndex)),
-    ...section.phases.flatMap((event) => buildSynchronizedFact(event, section, eventIndex)),
+    ...section.phases.flatMap((event) => buildSynchronizedFact(event, section, eventIndex, resent)),
     ...section.phases.flatMap((event) => buildAcknowledgedFact(event, section, header, eventIndex)),
   ];
 }
@@ -48,6 +50,7 @@ function buildSynchronizedFact(
   event: PhaseEvent,
   { epochs, phases }: Section,
   eventIndex: EventIndex,
+  allResent: readonly Removal[],
 ): SynchronizedFact[] {
   const { sid, t, phase, detail } = event;
   const { leader, mode, why, from, zxid, discarded = [], received = [] } = detail;
@@ -63,6 +66,7 @@ function buildSynchronizedFact(
       other.sid === sid && other.phase === "broadcast" && eventIndex.lineOf(other) > line && other.detail.inTree,
   );
   const { inTree } = mode === "TRUNC" ? (broadcastEvent?.detail ?? detail) : detail;
+  const resent = allResent.filter((one) => one.line === line).flatMap(({ ids }) => ids.ranges.map(toZxidRange));
   return [
     {
       kind: "synchronized",
@@ -76,6 +80,7 @@ function buildSynchronizedFact(
       discarded,
       received,
       ...(inTree && { inTree }),
+      ...(resent.length > 0 && { resent }),
       written: epochWrite !== undefined,
       events: linesOf([event, ...(epochWrite ? [epochWrite] : [])], eventIndex),
     },

@@ -94,7 +94,7 @@ export class LeaderConnections {
   }
 
   /** Sets up the initial leader and its learners before the simulation begins. */
-  install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
+  install(leader: Node, learners: readonly Node[], committed: bigint): void {
     for (const node of [leader, ...learners]) this.#connectionsByNode.set(node, newRoleConnections(0));
     for (const node of learners) this.#attach(node, leader);
     this.#connectionsOf(leader).established = true;
@@ -190,11 +190,25 @@ export class LeaderConnections {
    * servers get them only in the next step. With `via`, they go to the leader of that server.
    */
   write(count: number, reach: readonly number[] | undefined, via: Node | undefined): void {
-    const leader = via ? this.#leaderBehind(via) : (this.leaders()[0] ?? this.#nodes.find(acceptsWrites));
+    const leader = this.#findWriter(via);
     if (!leader) return;
     if (reach && leader.leader) this.#hold(leader, leader.leader.proposed + 1n, reach);
     this.#zab.write(leader, count, reach);
     if (reach) this.#expectAcks(leader);
+  }
+
+  /** Leaves out the servers that cannot get a write now, because they are down, paused or cut off. */
+  listReachable(reach: readonly number[], via: Node | undefined): readonly number[] {
+    const leader = this.#findWriter(via);
+    if (!leader) return reach;
+    return reach.filter((sid) => {
+      const node = this.#bySid.get(sid);
+      return node?.electionState && (node === leader || !this.#isBlocked(leader, node));
+    });
+  }
+
+  #findWriter(via: Node | undefined): Node | undefined {
+    return via ? this.#leaderBehind(via) : (this.leaders()[0] ?? this.#nodes.find(acceptsWrites));
   }
 
   /** The leader that gets the writes of this server's clients (FollowerRequestProcessor.run). */

@@ -35,7 +35,7 @@ export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number):
   const { cluster, clock, crashPoint, report } = ensemble;
   const { action, forMs } = step;
   const beginMs = clock.now;
-  report?.event({ type: "step", t: beginMs, index, action: serializeStep(crashPoint.asPerformed(step)) });
+  report?.event({ type: "step", t: beginMs, index, action: serializeStep(asPerformed(step, ensemble)) });
   // Rarely, the next step crashes a server in the middle of this one (`fail` with `at`). This step then ends early.
   crashPoint.watchFor(cluster.steps[index + 1]?.action);
 
@@ -48,6 +48,14 @@ export function runStep(ensemble: SimulatedEnsemble, step: Step, index: number):
   if (forMs === undefined) runUntilSettled(ensemble);
   else runFor(ensemble, index, beginMs, forMs);
   crashPoint.stopWatching();
+}
+
+/** Every view labels a step by its event, so the event must not promise more than happens. */
+function asPerformed(step: Step, ensemble: SimulatedEnsemble): Step {
+  const { action } = step;
+  if (action.kind !== "write" || !action.reach) return ensemble.crashPoint.asPerformed(step);
+  const via = action.via === undefined ? undefined : ensemble.node(action.via);
+  return { ...step, action: { ...action, reach: [...ensemble.connections.listReachable(action.reach, via)] } };
 }
 
 /** Jumps from event to event, until the servers are idle or only repeat themselves. */

@@ -81,7 +81,7 @@ export class ZabRunner {
   }
 
   /** Sets up the initial leader and its learners before the simulation begins. */
-  install(leader: Node, learners: readonly Node[], committed: bigint | undefined): void {
+  install(leader: Node, learners: readonly Node[], committed: bigint): void {
     const followers = new Map(
       learners.map((node) => [node.sid, { zxid: node.history.zxid, votes: node.self.canVote }]),
     );

@@ -83,7 +83,7 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
 
   run(step: Step, index: number): void {
     const { action, forMs } = step;
-    this.#report.step(this.#now, step, index);
+    this.#report.step(this.#now, { ...step, action: this.#asPerformed(action) }, index);
     const begin = this.#now;
     this.#lastChangeMs = begin;
     this.#beginStep(action);
@@ -92,6 +92,15 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
     if (action.kind === "wait") this.#advance(index, begin, action.ms);
     if (forMs !== undefined) this.#advance(index, begin, forMs);
     else this.#settle(this.#listener?.untilRest === true && index === this.#cluster.steps.length - 1);
+  }
+
+  /** The step's label must not name a server that cannot get the write, because it is down, paused or cut off. */
+  #asPerformed(action: Action): Action {
+    if (action.kind !== "write" || !action.reach) return action;
+    const { runs, reachable } = this.#availability;
+    const writers = this.#listWriters();
+    const canReceive = (sid: number) => runs(sid) && writers.some((writer) => reachable(writer, sid));
+    return writers.length === 0 ? action : { ...action, reach: action.reach.filter(canReceive) };
   }
 
   /**
@@ -221,10 +230,15 @@ export class ActorSimulation<S, M extends Message, E extends UntimedEvent, O> {
   }
 
   #write(count: number, reach: readonly number[] | undefined): void {
-    for (const [address, state] of this.#states) {
-      if (!this.#availability.runs(address) || !this.#takesWrites(state)) continue;
+    for (const address of this.#listWriters())
       this.#dispatch(address, { kind: "write", count, ...(reach && { reach }) });
-    }
+  }
+
+  #listWriters(): Address[] {
+    const writers = [...this.#states].filter(
+      ([address, state]) => this.#availability.runs(address) && this.#takesWrites(state),
+    );
+    return writers.map(([address]) => address);
   }
 
   #takesWrites(state: S): boolean {

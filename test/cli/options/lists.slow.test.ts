@@ -15,8 +15,8 @@ const runWords = (words: readonly string[]) => run(words, { files, network: fake
 const linesWithLists = [
   "simulate --servers 1,2,4",
   "simulate --zxid 8,0x9,1:7 --epoch 1,1,2",
-  "simulate --zxid 7,-,9",
-  "simulate --zxid 7,8,-,-,9",
+  "simulate --zxid 7,-,9 --down 2",
+  "simulate --zxid 7,8,-,-,9 --down 3,4",
   "simulate --servers 5 --observers S4,S5",
   "simulate --servers 5 --down 1,3-4",
   "simulate --start 1+2,3",

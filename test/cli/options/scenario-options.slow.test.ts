@@ -75,7 +75,7 @@ test("an unknown zxid is assumed to be the highest, with a note", async () => {
     "zk-elect: note: the last write (zxid) of S3 is not given; assuming 999, the highest zxid among the other servers\n",
   );
   const files = { "c.yaml": 'servers: [{ sid: 1, zxid: "-" }, { sid: 2, zxid: "-" }, { sid: 3, zxid: 7 }]' };
-  const said = await run(["explain", "c.yaml", "--lang", "zh"], { files });
+  const said = await run(["explain", "c.yaml", "--leader", "3", "--lang", "zh"], { files });
   expect(said.err).toBe("zk-elect: 注意：没有给出 S1、S2 最后的 zxid；按其他服务器中最大的 7 处理\n");
 });
 

@@ -36,7 +36,11 @@ describe("every claim of an explanation is true", () => {
   });
 
   test("if an empty leader commits new writes under the zxids of lost ones", async () => {
-    const servers = [{ sid: 1, zxid: "1:2" }, { sid: 2 }, { sid: 3 }];
+    const servers = [
+      { sid: 1, zxid: "1:2" },
+      { sid: 2, zxid: 0 },
+      { sid: 3, zxid: 0 },
+    ];
     const description = { servers, steps: [{ start: [2, 3] }, { start: [1] }, { write: 3 }] };
     const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));
     const explanation = explain(lines);
@@ -46,7 +50,11 @@ describe("every claim of an explanation is true", () => {
 
   test("if a server with a worse vote has just won an older election", async () => {
     const description = {
-      servers: [{ sid: 1 }, { sid: 2, zxid: "1:1", epoch: 1 }, { sid: 3, electionEpoch: 1 }],
+      servers: [
+        { sid: 1, zxid: 0 },
+        { sid: 2, zxid: "1:1", epoch: 1 },
+        { sid: 3, zxid: 0, electionEpoch: 1 },
+      ],
       network: { latency: [1, 5], loss: 0.3, seed: 242 },
       steps: [{ start: [1, 2, 3] }, { fail: [1, 3] }, { restart: [1, 3] }],
     };

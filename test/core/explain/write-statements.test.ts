@@ -207,7 +207,10 @@ test.each<[string, object, object[], string]>([
   ],
 ])("a write that stays in a snapshot is also told as lost if it %s", async (_, cluster, steps, kind) => {
   const told = await tell({ ...cluster, steps: [...steps, { restart: [3] }] });
-  expect(told).toMatchObject([{ kind }, { kind: "stays-in-tree", sids: [3] }]);
+  expect(told.filter((one) => one.kind !== "assumed-past")).toMatchObject([
+    { kind },
+    { kind: "stays-in-tree", sids: [3] },
+  ]);
 });
 
 test("statements of different kinds are in the order of their steps and times", () => {

@@ -7,36 +7,48 @@ import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { cluster } from "../scenario/arbitrary.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
-const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4 }]\n";
+const plain = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 8 }, { sid: 4, zxid: 0 }]\n";
 
 /** Each case is a different way to write the same three servers. */
 sampleEach([
-  ["with names such as S1 as their sids", "servers: [{ sid: S1, zxid: 8 }, { sid: S2, zxid: 8 }, { sid: s4 }]"],
-  ["as a map keyed by sid", "servers:\n  1: { zxid: 8 }\n  2: { zxid: 8 }\n  4:\n"],
-  ["as a map keyed by names such as S1", "servers:\n  S1: { zxid: 8 }\n  S2: { zxid: 8 }\n  S4: {}\n"],
-  ["as a JSON object keyed by sid", '{"servers": {"1": {"zxid": 8}, "2": {"zxid": 8}, "4": {}}}'],
-  ["as a map keyed by host name", "servers:\n  zk1: { zxid: 8 }\n  zk-2.example.com: { zxid: 8 }\n  server4: {}\n"],
-  ["as a list of entries keyed by name", "servers:\n  - zk1: { zxid: 8 }\n  - zk2: { zxid: 8 }\n  - zk4: {}\n"],
+  [
+    "with names such as S1 as their sids",
+    "servers: [{ sid: S1, zxid: 8 }, { sid: S2, zxid: 8 }, { sid: s4, zxid: 0 }]",
+  ],
+  ["as a map keyed by sid", "servers:\n  1: { zxid: 8 }\n  2: { zxid: 8 }\n  4: { zxid: 0 }\n"],
+  ["as a map keyed by names such as S1", "servers:\n  S1: { zxid: 8 }\n  S2: { zxid: 8 }\n  S4: { zxid: 0 }\n"],
+  ["as a JSON object keyed by sid", '{"servers": {"1": {"zxid": 8}, "2": {"zxid": 8}, "4": {"zxid": 0}}}'],
+  [
+    "as a map keyed by host name",
+    "servers:\n  zk1: { zxid: 8 }\n  zk-2.example.com: { zxid: 8 }\n  server4: { zxid: 0 }\n",
+  ],
+  [
+    "as a list of entries keyed by name",
+    "servers:\n  - zk1: { zxid: 8 }\n  - zk2: { zxid: 8 }\n  - zk4: { zxid: 0 }\n",
+  ],
   ["as a list of entries from sid to zxid", "servers:\n  - 1: 8\n  - 2: 8\n  - 4: 0\n"],
   [
     "with both names and ids",
-    "servers:\n- { server: zk9, id: 1, zxid: '8 ' }\n- { id: 2, zxid: 8, host: b }\n- { id: 4 }\n",
+    "servers:\n- { server: zk9, id: 1, zxid: '8 ' }\n- { id: 2, zxid: 8, host: b }\n- { id: 4, zxid: 0 }\n",
   ],
   ["as a map from sid or name to zxid", "servers: { 1: 8, S2: 0x8, zk4: 0 }\n"],
   [
     "with column aliases such as myid and lastZxid",
-    '[{"myid":"1","lastZxid":"8"},{"ID":"2","zxid":"0x8","state":"LOOKING"},{"node":"zk4"}]',
+    '[{"myid":"1","lastZxid":"8"},{"ID":"2","zxid":"0x8","state":"LOOKING"},{"node":"zk4","zxid":0}]',
   ],
-  ["as a top-level list", "- { sid: 1, zxid: 8 }\n- { sid: 2, zxid: 8 }\n- { sid: 4 }\n"],
-  ["with letters as their names", "servers: [{ sid: A, zxid: 8 }, { node: Server B, zxid: 8 }, { 节点: 丁 }]"],
-  ["in Chinese", "服务器:\n- { 编号: 1号, 事务ID: 8 }\n- { 编号: 第2台, 事务ID: 8 }\n- { 服务器: 四号服务器 }\n"],
+  ["as a top-level list", "- { sid: 1, zxid: 8 }\n- { sid: 2, zxid: 8 }\n- { sid: 4, zxid: 0 }\n"],
+  ["with letters as their names", "servers: [{ sid: A, zxid: 8 }, { node: Server B, zxid: 8 }, { 节点: 丁, zxid: 0 }]"],
+  [
+    "in Chinese",
+    "服务器:\n- { 编号: 1号, 事务ID: 8 }\n- { 编号: 第2台, 事务ID: 8 }\n- { 服务器: 四号服务器, 事务ID: 0 }\n",
+  ],
   [
     "as zabstate prints them",
     '{"myid":1,"is_leader":false,"voting":true,"last_zxid":"0x8","zab_epoch":0,"zabstate":"election","endpoint":"/127.0.0.1:2181","error":null}' +
       '{\n"myid" : 2, "last_zxid" : "0x8", "quorum_address" : "zk2:2888" }{"myid": 4, "last_zxid": "0x0"}%\n',
   ],
-  ["as JSON Lines", '{"sid":1,"zxid":8}\n{"sid":2,"zxid":8},\n\n{"sid":4}\n'],
-  ["as a top-level JSON array", '[{"sid":1,"zxid":8},{"sid":2,"zxid":8},{"sid":4}]'],
+  ["as JSON Lines", '{"sid":1,"zxid":8}\n{"sid":2,"zxid":8},\n\n{"sid":4,"zxid":0}\n'],
+  ["as a top-level JSON array", '[{"sid":1,"zxid":8},{"sid":2,"zxid":8},{"sid":4,"zxid":0}]'],
 ])("servers can be written %s", async (_, text) => {
   expect(await read(text)).toEqual(await read(plain));
 });

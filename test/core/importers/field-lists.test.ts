@@ -16,8 +16,8 @@ test.each([
 });
 
 sampleEach([
-  ["sid: 1 2 3\nzxid: 8 ? 9", "sid,zxid\n1,8\n2,?\n3,9"],
-  ["sid: 1 2 3\nzxid: ? 8 9", "sid,zxid\n1,?\n2,8\n3,9"],
+  ["sid: 1 2 3\nzxid: 8 ? 9\nleader: 3", "sid,zxid,state\n1,8,follower\n2,?,follower\n3,9,leader"],
+  ["sid: 1 2 3\nzxid: ? 8 9\nleader: 3", "sid,zxid,state\n1,?,follower\n2,8,follower\n3,9,leader"],
   ["sid: 1 2 3\nzxid: 8.0 8.0 9.0", "sid,zxid\n1,8\n2,8\n3,9"],
   ["sid: 1 2 3\nzxid: 8 8 9\nepoch: 第2届 第1届 第1届", "sid,zxid,epoch\n1,8,2\n2,8,1\n3,9,1"],
   ...["10 9 11", "10, 9, 11", "[10, 9, 11]", "[0x10, 0x9, 0x11]"].map((zxids) => [

@@ -63,7 +63,7 @@ test("a tab in a compose file is reported at its line", async () => {
 
 test("a list of servers may mix sids and objects", async () => {
   expect(simulate({ servers: [1, { sid: 2, zxid: 9 }, 3] }).leader).toBe(2);
-  expect(await read("servers: [1, { sid: 2, zxid: 9 }, 3]")).toEqual(
-    await read("servers: [{ sid: 1 }, { sid: 2, zxid: 9 }, { sid: 3 }]"),
+  expect(await read("servers: [1, { sid: 2, zxid: 9 }, 3]\nleader: 2")).toEqual(
+    await read("servers: [{ sid: 1 }, { sid: 2, zxid: 9 }, { sid: 3 }]\nleader: 2"),
   );
 });

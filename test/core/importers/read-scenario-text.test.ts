@@ -47,10 +47,10 @@ const json = JSON.stringify({
 const cluster: Cluster = {
   title: { en: "Leader 3 fails", "zh-CN": "Leader 3 宕机" },
   servers: [
-    { sid: 1, zxid: 0x100000008n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "participant", assumed: [] },
-    { sid: 2, zxid: 0x100000008n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "participant", assumed: [] },
-    { sid: 3, zxid: 0x100000008n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "participant", assumed: [] },
-    { sid: 4, zxid: 0n, epoch: 2, acceptedEpoch: 2, electionEpoch: 7, role: "observer", assumed: [] },
+    { sid: 1, zxid: 0x100000008n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "participant" },
+    { sid: 2, zxid: 0x100000008n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "participant" },
+    { sid: 3, zxid: 0x100000008n, epoch: 1, acceptedEpoch: 1, electionEpoch: 1, role: "participant" },
+    { sid: 4, zxid: 0n, epoch: 2, acceptedEpoch: 2, electionEpoch: 7, role: "observer" },
   ],
   leader: 3,
   commitLogCount: 500,

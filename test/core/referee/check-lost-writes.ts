@@ -120,6 +120,7 @@ function fits(statement: StepStatement, write: Write, raw: RawTrace): boolean {
     case "committed-lost":
       return isLost(write, raw) && wasCommitted && statement.sids.every((sid) => write.wiped.has(sid));
     case "open":
+      if ((statement.acks !== undefined) !== raw.isQuorum([...write.holders], 1)) return false;
       return !isLost(write, raw) && !wasCommitted && String(statement.sids) === sorted(write.holders);
     default:
       return false;

@@ -3,7 +3,7 @@ import type { WriteStatement } from "../../../src/core/explain/short/statements.
 import { isFateProven } from "./check-lost-writes.ts";
 import { type Conditions, haveSameServers } from "./conditions.ts";
 import type { Numbered, RawTrace } from "./raw-trace.ts";
-import { includes } from "./write-copies.ts";
+import { includes, wasDropped } from "./write-copies.ts";
 
 export function checkWrite(statement: WriteStatement, raw: RawTrace): Conditions {
   const { events } = statement;
@@ -18,6 +18,15 @@ export function checkWrite(statement: WriteStatement, raw: RawTrace): Conditions
             ({ sid, reason, zxid }) => sid === statement.sid && reason === "epoch-behind" && zxid === statement.zxid,
           ),
       };
+    case "assumed-past": {
+      const recorded = raw.header.past?.beginnings ?? [];
+      return {
+        "servers synchronize": syncs.length > 0,
+        "the header doubts these beginnings": statement.beginnings.every(({ epoch, after }) =>
+          recorded.some((one) => one.epoch === epoch && one.after === after && one.doubt),
+        ),
+      };
+    }
     case "snapshot-zxid": {
       const { sids, leader, zxid } = statement;
       const votes = raw.on("vote", events);
@@ -128,6 +137,7 @@ function hasWrite(sid: number, zxid: bigint, line: number, raw: RawTrace): boole
     if (includes(received, zxid)) return true;
   }
   const { zxid: last = 0n, log = [], snapshot } = raw.header.cluster.servers.find((one) => one.sid === sid) ?? {};
+  if (!log.includes(zxid) && wasDropped(zxid, last, raw.header)) return false;
   return log[0] === undefined ? zxid <= last : log.includes(zxid) || zxid <= (snapshot ?? log[0] - 1n);
 }
 

@@ -1,5 +1,5 @@
 /** Follows every single write through the raw events of a simulation. It imports nothing but types from src/. */
-import type { TraceServer, ZxidRange } from "../../../src/core/trace/format/events.ts";
+import type { Header, TraceServer, ZxidRange } from "../../../src/core/trace/format/events.ts";
 import type { Numbered, RawTrace } from "./raw-trace.ts";
 
 /** Two writes can have the same zxid, so a write is identified by its object. */
@@ -29,11 +29,21 @@ function createWrite(zxid: bigint, sids: readonly number[], proposal?: Numbered<
   return { zxid, proposal, ...copies, wiped: new Set(), deletions: [], served: [], isAcknowledged: false };
 }
 
-function listInitialWrites(servers: readonly TraceServer[]): Write[] {
+/** Whether the header says that an epoch began without the write, and the server's last zxid is from then or later. */
+export function wasDropped(write: bigint, last: bigint, { past }: Header): boolean {
+  return (past?.beginnings ?? []).some(({ epoch, after }) => {
+    const start = BigInt(epoch) << 32n;
+    return after < write && write < start && start <= last;
+  });
+}
+
+function listInitialWrites(header: Header): Write[] {
+  const { servers } = header.cluster;
   const sharedUpTo = ({ zxid, log }: TraceServer) => (log ? (log[0] ?? 1n) - 1n : zxid);
   const shared = servers.map(sharedUpTo).flatMap((last) => listZxids([((last >> 32n) << 32n) + 1n, last]));
   return [...new Set([...shared, ...servers.flatMap(({ log = [] }) => log)])].map((zxid) => {
-    const has = (one: TraceServer) => one.log?.includes(zxid) || (shared.includes(zxid) && zxid <= sharedUpTo(one));
+    const shares = (one: TraceServer) => zxid <= sharedUpTo(one) && !wasDropped(zxid, one.zxid, header);
+    const has = (one: TraceServer) => one.log?.includes(zxid) || (shared.includes(zxid) && shares(one));
     return createWrite(
       zxid,
       servers.filter(has).map(({ sid }) => sid),
@@ -50,7 +60,7 @@ export function followWrites(raw: RawTrace): readonly Write[] {
 }
 
 function replay(raw: RawTrace): Write[] {
-  const writes = listInitialWrites(raw.header.cluster.servers);
+  const writes = listInitialWrites(raw.header);
   const heldBy = (sid: number) => writes.filter(({ holders }) => holders.has(sid));
   const give = (sid: number, some: readonly Write[]) => {
     for (const write of some) for (const set of [write.holders, write.had]) set.add(sid);
@@ -93,6 +103,13 @@ function replay(raw: RawTrace): Write[] {
     }
     unsaved.delete(sid);
   };
+  const log = (event: Numbered<"logged">) => {
+    const logged = sentBy(event.leader, zxidsOf(event));
+    give(event.sid, logged);
+    // A write that comes back before the server's next phase was not deleted.
+    const phase = raw.last("phase", event.sid, event.line);
+    for (const { deletions } of logged) if (phase && deletions.at(-1)?.line === phase.line) deletions.pop();
+  };
   const wipe = (sids: unknown) => {
     for (const sid of Array.isArray(sids) ? sids : [])
       for (const write of writes) if (write.holders.delete(sid)) write.wiped.add(sid);
@@ -102,7 +119,7 @@ function replay(raw: RawTrace): Write[] {
     if (event.type === "phase") enterPhase(event);
     if (event.type === "state") changeState(event);
     if (event.type === "epoch" || event.type === "logged") save(event.sid);
-    if (event.type === "logged") give(event.sid, sentBy(event.leader, zxidsOf(event)));
+    if (event.type === "logged") log(event);
     if (event.type === "propose") writes.push(...zxidsOf(event).map((zxid) => createWrite(zxid, [event.sid], event)));
     if (event.type === "commit") for (const write of sentBy(event.sid, zxidsOf(event))) write.isAcknowledged = true;
   }

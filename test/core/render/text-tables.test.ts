@@ -62,7 +62,7 @@ test.each([
   ["zh-TW", "FOLLOWING S2，", "之前、之後"],
 ] as const)("in %s a report is wrapped before its epoch, and merged columns share a heading", async (language, who, head) => {
   const story = await roundLogFromYaml(
-    "{ servers: [{ sid: 1, epoch: 4, zxid: '3:4000000001' }, { sid: 2, epoch: 3 }, { sid: 3, epoch: 3 }], leader: 2, steps: [{ fail: [1] }, { restart: [1], for: 3 }] }",
+    "{ servers: [{ sid: 1, epoch: 4, zxid: '3:4000000001' }, { sid: 2, epoch: 3 }, { sid: 3, epoch: 3 }], leader: 2, committed: 0, steps: [{ fail: [1] }, { restart: [1], for: 3 }] }",
   );
   const text = textOf(story, { language, width: 66 });
   expect(text).toMatch(new RegExp(`│ S3 ${who} │[^\\n]*\\n│ +│ {3}epoch 3 `));

@@ -57,7 +57,7 @@ describe("rounds", () => {
 
   test("a vote from a newer election is compared with the receiver's initial vote", async () => {
     const servers = [
-      { sid: 1, electionEpoch: 4 },
+      { sid: 1, zxid: 0, electionEpoch: 4 },
       { sid: 2, zxid: 5 },
       { sid: 3, zxid: 3 },
     ];

@@ -11,7 +11,7 @@ const sentences = "There are 3 servers. S3 is the leader. S1 has zxid 5. S3 has 
 test.each([
   ["--zxid 5,-,7 --leader 3 --fail 3", undefined, "as in --zxid 5,7,7"],
   ["- --fail 3", table, "Write the real value in the table, or give all zxids, as in --zxid 5,7,7"],
-  ["-", file, 'Replace "-" with the real value, as in zxid: 7'],
+  ["-", file, "Write the real value, as in zxid: 7"],
   ["-", sentences, "as in: S2 has zxid 7."],
 ])("an unknown zxid that decides is refused in the words of the input: %s %s", async (flags, stdin, advice) => {
   const { code, out, err } = await runOn(`simulate ${flags}`, stdin);
@@ -40,6 +40,37 @@ test.each([
   ["--zxid 5,-,7 --leader 3 --write 1 --fail 3", 2],
 ])("%s runs, because no guess decides", async (flags, leader) => {
   expect((await runOn(`explain ${flags} --brief`)).out).toMatch(new RegExp(`^S${leader} leads`));
+});
+
+test.each([
+  ["--zxid -,8,8", "S1 wins if it is 9, and S3 if 0", "--zxid 9,8,8"],
+  ["--zxid -,-,8 --down 3", "S1 wins if it is 10, and S2 if 0", "--zxid 10,9,8"],
+])("without a leader, an unknown zxid may be above all others: %s", async (flags, winners, values) => {
+  const { code, err } = await runOn(`simulate ${flags}`);
+  expect([code, err]).toEqual([2, expect.stringContaining(`${winners}. Give the real value, as in ${values}\n`)]);
+  expect((await runOn(`simulate ${flags.replace(/--zxid \S+/, values)}`)).code).toBe(0);
+});
+
+test.each([
+  ["misses the election", "--zxid -,8,8 --start 2+3,1", undefined],
+  ["is an observer", "--zxid -,8,8 --observers 1", undefined],
+  ["has no weight", "-", "{ servers: { 1: { group: 1, weight: 0 }, 2: { group: 1, zxid: 8 } } }"],
+  ["runs a protocol that ignores zxids", "--zxid -,8,8 --protocol znode-race", undefined],
+  ["is added by --servers", "- --servers 3", "sid,zxid\n1,8\n2,7\n"],
+])("no zxid is needed for a server that %s", async (_, flags, stdin) => {
+  expect(await runOn(`simulate ${flags}`, stdin)).toMatchObject({ code: 0 });
+});
+
+test("a zxid that a file leaves out is unknown, unless the file gives none", async () => {
+  const { code, err } = await runOn("simulate -", "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 7 }, { sid: 3 }]");
+  expect([code, err]).toEqual([2, expect.stringContaining("the zxid of S3 is not given")]);
+  expect((await runOn("simulate -", "servers: [{ sid: 1 }, { sid: 2 }, { sid: 3 }]")).code).toBe(0);
+});
+
+test("a note says that an omitted zxid runs as 0, unless a flag gives it", async () => {
+  const scenario = "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 7 }, { sid: 3 }]";
+  expect((await runOn("simulate - --start 1+2,3", scenario)).err).toContain("of S3 is not given; assuming 0\n");
+  expect((await runOn("simulate - --start 1+2,3 --zxid 8,7,0", scenario)).err).toBe("");
 });
 
 test("a guess that decides only an earlier election is refused too", async () => {
@@ -77,7 +108,7 @@ test.each([
   "",
   "--full",
 ])("explain %s calls a guessed zxid assumed wherever it is a reason", async (form) => {
-  const { out } = await runOn(`explain --zxid -,7,5 ${form}`.trim());
+  const { out } = await runOn(`explain --zxid -,7,5,7,5 --leader 4 --fail 4 ${form}`.trim());
   const reasons = unwrap(out)
     .split(/\. | (?=S\d (?:same|lower) zxid)/)
     .filter((sentence) => /S1 and S2 had the highest|sid \(?(1 < 2|2 > 1)|S1 \(zxid 7\) because/.test(sentence));
@@ -87,7 +118,7 @@ test.each([
 });
 
 test("a zxid is no longer assumed once its server has synchronized", async () => {
-  const { out } = await runOn("explain --zxid -,7,5 --start 1+2+3 --fail 2 --brief");
-  expect(out).toMatch(/^S3 leads/);
+  const { out } = await runOn("explain --zxid -,7,5,7,5 --leader 4 --fail 4 --fail 2 --brief");
+  expect(out).toMatch(/^S5 leads/);
   expect(out).not.toContain("assumed");
 });

@@ -40,9 +40,9 @@ const uneven = withField("zxid", 8, 8, 7);
 
 describe("notices about the servers", () => {
   testNotice("assumed-zxids", [
-    ["", "--zxid 8,-,9,-,9", { sids: [2, 4], zxid: 9n }],
-    ['servers: [{ sid: 3, log: [3, 4] }, { sid: 2, zxid: "-" }]', "", { sids: [2], zxid: 4n }],
-    ['servers: [{ sid: 3, history: [[1, 6]] }, { sid: 2, zxid: "-" }]', "", { sids: [2], zxid: 6n }],
+    ["", "--zxid 8,-,9,-,9 --down 2,4", { sids: [2, 4], zxid: 9n }],
+    ['servers: [{ sid: 3, log: [3, 4] }, { sid: 2, zxid: "-" }]', "--leader 3", { sids: [2], zxid: 4n }],
+    ['servers: [{ sid: 3, history: [[1, 6]] }, { sid: 2, zxid: "-" }]', "--leader 3", { sids: [2], zxid: 6n }],
     ["", "--zxid 8,9"],
   ]);
 

@@ -286,7 +286,7 @@ describe("votes", () => {
     ["sid;vote;zxid\n1;(1, 8);4\n2;(2, 7);5", ["4 0", "5 0"]],
     ["sid;zxid\n1;(1, 1)\n2;(1, 2)", ["4294967297 1", "4294967298 1"]],
     ["sid;zxid (epoch, zxid)\n1;(3, 8)\n2;(4, 7)", ["8 3", "7 4"]],
-    ["sid;epoch;counter\n1;1;\n2;1;1", ["4294967297 1", "4294967297 1"]],
+    ["sid;epoch;counter;state\n1;1;;follower\n2;1;1;leader", ["4294967297 1", "4294967297 1"]],
   ])("the table %j has the zxids and epochs %j", async (text, expected) => {
     const { cluster } = await load(text);
     expect(cluster.servers.map(({ zxid, epoch }) => `${zxid} ${epoch}`)).toEqual(expected);

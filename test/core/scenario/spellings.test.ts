@@ -58,10 +58,10 @@ const kinds: Readonly<Record<string, Kind>> = {
   },
   zxid: {
     places: {
-      "--zxid": withFlags("--zxid @,0,0"),
+      "--zxid": withFlags("--zxid @,0,0 --down 1"),
       "--what-if": explaining("--epoch 1 --what-if 1.zxid=@"),
-      field: inFile('servers:\n  - { sid: 1, zxid: "@" }\n  - { sid: 2 }'),
-      cell: inFile("| sid | zxid |\n| 1 | @ |\n| 2 | 0 |"),
+      field: inFile('servers:\n  - { sid: 1, zxid: "@" }\n  - { sid: 2, zxid: 0 }\nleader: 1'),
+      cell: inFile("| sid | zxid | state |\n| 1 | @ | leader |\n| 2 | 0 | follower |"),
     },
     spellings: [
       ["1:8", "0x100000008", "4294967304", "1-8", "1.8", "(1,8)"],

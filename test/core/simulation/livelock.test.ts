@@ -62,7 +62,7 @@ test("a livelock is also detected on a network with randomness", async () => {
 sampleEach([1, 2, 3])("an observer that misses some elections does not hide a livelock, with seed %i", async (seed) => {
   // S3 needs the votes of S2 and S4, and can never get that of S2.
   const cluster = await read(`
-servers: [{ sid: 1 }, { sid: 2 }, { sid: 3, zxid: 5 }, { sid: 4 }, { sid: 5, role: observer }]
+servers: { 1: 0, 2: 0, 3: 5, 4: 0, 5: { zxid: 0, role: observer } }
 steps: [{ start: [1, 2, 3, 4, 5] }, { fail: [1], for: 5 }, { cut: [{ from: 2, to: 3 }] }]
 network: { latency: [1, 5], loss: 0.1, seed: ${seed} }`);
   expect(eventsOf(cluster).at(-1)).toMatchObject({ type: "settled", leader: null, repeats: expect.any(Number) });

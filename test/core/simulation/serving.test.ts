@@ -178,7 +178,7 @@ test("a leader in discovery refuses a follower with newer data, which leaves for
 test("a leader does not wait for a refused follower that is paused before it learns of the refusal", async () => {
   // As above, but S2 is paused while its ACKEPOCH is on the way.
   const reported = await runScenario({
-    servers: [1, { sid: 2, zxid: 5 }, 3],
+    servers: { 1: 0, 2: 5, 3: 0 },
     network: { slow: [{ from: 1, to: 3, latency: 50 }] },
     steps: [{ start: [1, 3], for: 252 }, { start: [2], for: 4 }, { pause: [2] }],
   });

@@ -48,7 +48,12 @@ describe("the short explanation of any simulation", () => {
 
 test("a server with a newer epoch than the leader's is reported once as unable to follow", async () => {
   const servers = ["1:1", "1:1", "2:1"].map((zxid, at) => ({ sid: at + 1, zxid }));
-  const text = await explainScenario({ servers, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }] });
+  const text = await explainScenario({
+    servers,
+    leader: 1,
+    committed: "1:1",
+    steps: [{ fail: [3] }, { restart: [3] }, { wait: 100 }],
+  });
   expect(text.match(/S3 has a newer epoch or newer data than S1\. So S3 cannot follow S1/g)).toHaveLength(1);
   expect(text).not.toContain("not a quorum");
 });

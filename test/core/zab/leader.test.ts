@@ -192,13 +192,13 @@ describe("propose and tryToCommit", () => {
       [2, { zxid: z("1:8"), votes: true }],
       [3, { zxid: z("1:9"), votes: true }],
     ]);
-    const state = initialLeader(1, majority(3), disk("1:1-1:8"), 500, followers, undefined);
+    const state = initialLeader(1, majority(3), disk("1:1-1:8"), 500, followers, z("1:8"));
     expect(new LeaderHarness({ state, effects: [] }).write(1)).toEqual(["proposed 1 1:9", "2: PROPOSAL 1:9"]);
   });
 
   test("an observer that starts ahead of the leader gets no INFORM", () => {
     const observers = new Map([[9, { zxid: z("1:12"), votes: false }]]);
-    const state = initialLeader(1, majority(1), disk("1:1-1:8"), 500, observers, undefined);
+    const state = initialLeader(1, majority(1), disk("1:1-1:8"), 500, observers, z("1:8"));
     expect(new LeaderHarness({ state, effects: [] }).write(1)).toEqual(["proposed 1 1:9", "committed 1 1:9"]);
   });
 
@@ -226,7 +226,7 @@ describe("propose and tryToCommit", () => {
       // Server 9 is not in the leader's member list.
       [9, { zxid: z("1:8"), votes: true }],
     ]);
-    const state = initialLeader(1, majority(5), disk("1:1-1:8"), 500, followers, undefined);
+    const state = initialLeader(1, majority(5), disk("1:1-1:8"), 500, followers, z("1:6"));
     expect(["1:6", "1:7", "1:8"].map((zxid) => ackersOf(state, z(zxid)))).toEqual([[1, 2, 3], [1, 2], [1]]);
   });
 
@@ -320,13 +320,13 @@ describe("zxid rollover", () => {
   });
 });
 
-test("by default, an initial leader has committed the transactions that a quorum has", () => {
+test("an initial leader has applied only its committed transactions", () => {
   const followers = new Map([
     [2, { zxid: z("1:6"), votes: true }],
     [3, { zxid: z("1:4"), votes: true }],
   ]);
   const history = disk("1:1-1:8");
-  const state = initialLeader(1, majority(3), history, 500, followers, undefined);
+  const state = initialLeader(1, majority(3), history, 500, followers, z("1:6"));
   expect(zxidText(state.committed)).toBe("1:6");
   expect([zxidText(state.history.processed), logText(state.history.committedLog)]).toEqual(["1:6", "1:1-1:6"]);
   expect(zxidText(initialLeader(1, majority(3), history, 500, followers, z("1:8")).committed)).toBe("1:8");

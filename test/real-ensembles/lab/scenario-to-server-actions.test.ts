@@ -55,7 +55,8 @@ test("without an initial leader, the disks have the scenario's zxids, and an emp
   const { disks, prelude } = await plan({ servers: withZxids("1:2", "2:1", 0) });
   expect(prelude).toBeUndefined();
   expect([...disks]).toEqual([
-    [1, { currentEpoch: 1, acceptedEpoch: 1, snapshot: 0n, log: [0x1_0000_0001n, 0x1_0000_0002n] }],
+    // A quorum has accepted the epoch of S2.
+    [1, { currentEpoch: 1, acceptedEpoch: 2, snapshot: 0n, log: [0x1_0000_0001n, 0x1_0000_0002n] }],
     [2, { currentEpoch: 2, acceptedEpoch: 2, snapshot: 0n, log: [0x1_0000_0001n, 0x1_0000_0002n, 0x2_0000_0001n] }],
   ]);
 });

@@ -9,6 +9,7 @@ import type {
 } from "../../explain/explanation.ts";
 import { includesSelectedServer } from "../../explain/filter.ts";
 import { groupBy, sidsOf } from "../../lists.ts";
+import { ZxidSet } from "../../writes/zxid-set.ts";
 import { compareZxids, epochOf, isEpochStart, shortZxid } from "../../zxid.ts";
 import {
   describeZxidRanges,
@@ -72,8 +73,8 @@ function describeRefusal(
 type AlikeLearners = readonly [SynchronizedFact, ...SynchronizedFact[]];
 
 function groupAlikeLearners(facts: readonly Fact[]): AlikeLearners[] {
-  const keyOf = ({ leader, mode, why, from, zxid, discarded, inTree, received, written }: SynchronizedFact) =>
-    [leader, mode, why, from, zxid, discarded, inTree, received, written].join(" ");
+  const keyOf = ({ leader, mode, why, from, zxid, discarded, inTree, resent, received, written }: SynchronizedFact) =>
+    [leader, mode, why, from, zxid, discarded, inTree, resent, received, written].join(" ");
   return groupBy(factsOfKind(facts, "synchronized"), keyOf);
 }
 
@@ -82,9 +83,11 @@ function describeSynchronization(group: AlikeLearners, context: ExplainContext):
   if (transfer === "") return "";
 
   const { zab, paragraph } = context.explainMessages;
-  const [{ mode, why, zxid, written }] = group;
+  const [{ mode, why, zxid, written, resent = [] }] = group;
   const sids = sidsOf(group);
   const sentences = [transfer];
+  const sentAgain = describeZxidRanges(resent);
+  if (sentAgain) sentences.push(zab.resent(sentAgain));
   if (mode === "SNAP" && zxid !== undefined && isEpochStart(zxid))
     sentences.push(zab.snapshotZxid(sids, shortZxid(zxid), epochOf(zxid)));
   // Real logs, in which `why` is undefined, do not reliably show the write to disk.
@@ -94,8 +97,9 @@ function describeSynchronization(group: AlikeLearners, context: ExplainContext):
 
 /** Returns "" if the learners are up to date. */
 function describeTransfer(group: AlikeLearners, { explainMessages: { zab } }: ExplainContext): string {
-  const [{ leader, mode, why, from, zxid, discarded, inTree = [], received }] = group;
-  const learnerOnlyWrites = [...discarded, ...(mode === "TRUNC" ? inTree : [])];
+  const [{ leader, mode, why, from, zxid, discarded, inTree = [], resent = [], received }] = group;
+  const deleted = resent.length === 0 ? discarded : new ZxidSet(discarded).without(resent).ranges;
+  const learnerOnlyWrites = [...deleted, ...(mode === "TRUNC" ? inTree : [])];
   const description: SyncDescription = {
     sids: sidsOf(group),
     leader,

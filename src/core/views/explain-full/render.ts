@@ -10,6 +10,7 @@ import type { Symbols } from "../../render/style.ts";
 import { formatServerRanges } from "../../text/format-lists.ts";
 import { sanitize } from "../../text/strip-control-characters.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
+import { describeAssumedPast } from "../election-table/notes/writes.ts";
 import type { ExplanationSelection } from "./context.ts";
 import { describeLoggedElection, hasLosers, isOpen } from "./logged-election.ts";
 import type { ExplainMessages } from "./messages.en.ts";
@@ -45,6 +46,7 @@ export function renderFullExplanation(
     { kind: "line", text: explainMessages.paragraph(opening), tone: "strong" },
     ...renderWipedWinner(explanation, messages),
     ...fateBlocks(explanation, explainMessages, messages),
+    ...renderAssumedPast(explanation, messages),
     ...expectedBlocks(explanation, messages),
     ...sectionBlocks,
     ...(showsLosers ? renderLosers(explanation, selection, messages, explainMessages) : []),
@@ -112,6 +114,12 @@ function renderSections(parts: readonly Part[], context: Parameters<typeof rende
 
 export function renderWipedWinner({ wipedWinner }: Explanation, { language }: TableMessages): Block[] {
   return wipedWinner ? [{ kind: "line", text: electionTableMessagesOf(language).wipedWinner(wipedWinner) }] : [];
+}
+
+function renderAssumedPast({ assumedPast }: Explanation, { language }: TableMessages): Block[] {
+  return assumedPast
+    ? [{ kind: "line", text: describeAssumedPast(assumedPast, electionTableMessagesOf(language)) }]
+    : [];
 }
 
 function fateBlocks(explanation: Explanation, explainMessages: ExplainMessages, { language }: TableMessages): Block[] {

@@ -78,8 +78,8 @@ export function describeTransactionFates(
 
 /** Writes with the same key share one sentence. */
 function fateKeyOf(fate: Explanation["transactions"][number]): string {
-  const { kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed, isOddStart, byEpoch } = fate;
-  return [kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed, isOddStart, byEpoch].join(" ");
+  const { kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed, isOddStart, byEpoch, acks } = fate;
+  return [kind, leader, sids, dropped, left, had, inTree, mayBeConfirmed, isOddStart, byEpoch, acks].join(" ");
 }
 
 /** The winning zxid may come from a snapshot, not from a write. */

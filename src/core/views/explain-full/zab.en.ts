@@ -92,6 +92,8 @@ export const zab = {
       ? `${servers(sids)} ${pluralForm(sids, "has", "have")} ${transactions(discarded)}, which leader S${leader} never had. So ${servers(sids)} ${cuts}${gets}.${keeps}`
       : `${servers(sids)} ${cuts}${gets}, to match leader S${leader}.${keeps}`;
   },
+  resent: (txns: ZxidListText) =>
+    `The leader has not committed ${transactions(txns)} yet, and sends ${it(txns)} again.`,
   /** `why` says why DIFF or TRUNC was not possible. */
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why: string | undefined) => {
     const last = `The last zxid of ${servers(sids)}${from === undefined ? "" : ` (${from})`}`;

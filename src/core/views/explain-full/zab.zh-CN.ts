@@ -42,6 +42,7 @@ export const zab: ExplainPhasesMessages = {
       ? `${servers(sids)} 有 ${transactions(discarded)}，而 Leader S${leader} 从未有过，于是${cuts}${gets}。${keeps}`
       : `${servers(sids)} ${cuts}${gets}，与 Leader S${leader} 一致。${keeps}`;
   },
+  resent: (txns) => `Leader 尚未提交 ${transactions(txns)}，随即重新发送。`,
   snapshot: ({ sids, leader, from, to, discarded, inTree }: SyncDescription, why) => {
     const ends = from === undefined ? "" : ` 是 ${from}`;
     const reasons: Record<string, string> = {

@@ -13,7 +13,9 @@ import { supportOf } from "../../trace/cluster/quorum.ts";
 import { condenseThreshold, expectedLeader, initialServerStates } from "../../trace/cluster/servers.ts";
 import type { Header, ReceiveEvent, ServerState, StateEvent, StateReason } from "../../trace/format/events.ts";
 import { parseStep } from "../../trace/parse-step.ts";
+import { findAssumedPast } from "../../writes/assumed-past.ts";
 import { electionEpochsOf, spanOf } from "../decisions.ts";
+import { describeAssumedPast } from "../election-table/notes/writes.ts";
 import { chooseSectionNotation, describeNotation } from "../notation.ts";
 import { renderServingTable, renderWritesTable } from "../zab-phases/broadcast.ts";
 import { createZabContext, phaseMessagesOf, type ZabContext } from "../zab-phases/context.ts";
@@ -50,7 +52,7 @@ export function renderMessageTables(
   const isWholeRun = selection.step === undefined;
   const blocks: Block[] = [buildTitleBlock(header, messages, signs)];
   const losses = isWholeRun ? renderLostWrites(roundLog, messages) : [];
-  blocks.push(...losses);
+  blocks.push(...losses, ...renderAssumedPast(roundLog, messages));
   const weights = messages.weights(header.cluster.servers);
   if (weights !== "") blocks.push({ kind: "line", text: weights });
   const zab = phaseMessagesOf(messages.language);
@@ -139,6 +141,16 @@ function renderLostWrites({ outcomes }: RoundLog, { language }: TableMessages): 
   const lost = countLostWrites(outcomes);
   const { ends, lostWrites } = electionTableMessagesOf(language);
   return lost ? [{ kind: "line", text: ends(lostWrites(lost)), tone: "bad" }] : [];
+}
+
+function renderAssumedPast({ header, sections }: RoundLog, { language }: TableMessages): Block[] {
+  const assumed = findAssumedPast(
+    header,
+    sections.flatMap(({ phases }) => phases),
+  );
+  return assumed
+    ? [{ kind: "line", text: describeAssumedPast(assumed.beginnings, electionTableMessagesOf(language)) }]
+    : [];
 }
 
 function buildEndHeading({ header, sections, result }: RoundLog, messages: TableMessages): Block {

@@ -1,6 +1,6 @@
 import { sidsOf } from "../../lists.ts";
 import { findDisjointMajorities } from "../../trace/cluster/member-lists.ts";
-import { isQuorum, majorityOf, type Support } from "../../trace/cluster/quorum.ts";
+import { majorityOf, type Support } from "../../trace/cluster/quorum.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 
 /** The servers that count for `sid`, out of the voters in its own list. */
@@ -43,16 +43,6 @@ export class MemberLists {
   findUnsafePair(moment: number): readonly [readonly number[], readonly number[]] | undefined {
     const running = [...this.#voters].filter((sid) => this.#view.servers.of(sid, moment)?.state !== "DOWN");
     return findDisjointMajorities(running.map((sid) => this.votersOf(sid, moment)));
-  }
-
-  /** The highest zxid that a quorum of the initial leader has, unless the scenario gives `committed`. */
-  committedAtFirst(): bigint {
-    const { servers, leader, committed } = this.#view.trace.header.cluster;
-    if (committed !== undefined || leader == null) return committed ?? 0n;
-    const running = servers.filter(({ sid }) => this.#view.servers.of(sid, 0)?.state !== "DOWN");
-    const isCommitted = (zxid: bigint) =>
-      isQuorum(this.supportFor(leader, sidsOf(running.filter((server) => server.zxid >= zxid)), 0));
-    return running.reduce((most, { zxid }) => (zxid > most && isCommitted(zxid) ? zxid : most), 0n);
   }
 }
 

@@ -1,14 +1,16 @@
 import type { Explanation } from "../../explain/explanation.ts";
 import type { FirstDivergence, ServerAction } from "../../explain/what-if/first-difference.ts";
 import type { ExplainedRun, WhatIf } from "../../explain/what-if/results.ts";
-import { countRefusedWrites } from "../../explain/what-if/write-losses.ts";
+import { countRefusedWrites, haveKnownWrites } from "../../explain/what-if/write-losses.ts";
 import { findWinnerVoters } from "../../explain/why-leader-won.ts";
 import { groupBy, maxOf } from "../../lists.ts";
 import { serverCell } from "../../messages/format-server-lists.ts";
+import { electionTableMessagesOf } from "../../messages/translations.ts";
 import type { Block, Cell } from "../../render/document.ts";
 import { groupByState } from "../../render/servers-by-state.ts";
 import { sameVote } from "../../trace/cluster/compare-votes.ts";
 import { condenseThreshold } from "../../trace/cluster/servers.ts";
+import { describeAssumedPast } from "../election-table/notes/writes.ts";
 import { factsOfKind, formatComparison } from "../explain-full/context.ts";
 import { describeTransactionFates } from "../explain-full/writes.ts";
 import { chooseVoteNotation, type RoundNotation, toRoundVoteText } from "../notation.ts";
@@ -68,7 +70,12 @@ function sameLeaderTexts(before: ExplainedRun, after: ExplainedRun, messages: Wh
   const [were, are] = [before, after].map(({ explanation }) =>
     describeTransactionFates(explanation, messages.explain, messages.tables.language),
   );
-  const writes = were === are ? [] : [differences.inChangedRun(are || differences.noWrites)];
+  const { assumedPast } = after.explanation;
+  const writes: string[] = [];
+  if (were !== are && haveKnownWrites(before.writes, after.writes)) {
+    writes.push(differences.inChangedRun(are || differences.noWrites));
+    if (assumedPast) writes.push(describeAssumedPast(assumedPast, electionTableMessagesOf(messages.tables.language)));
+  }
   const sentences = [...(parts.length === 0 ? [] : [differences.all(parts)]), ...writes];
   return sentences.length === 0 ? [] : [messages.tables.sentences(sentences)];
 }

@@ -129,8 +129,8 @@ slowTest("at the highest counter the epoch is raised, and at both limits no chan
 
 test("with groups, an observer needs the participant role and the winner's group", async () => {
   const servers = [
-    { sid: 1, group: 1 },
-    { sid: 2, group: 2 },
+    { sid: 1, zxid: 0, group: 1 },
+    { sid: 2, zxid: 0, group: 2 },
     { sid: 3, zxid: 1, role: "observer" },
   ];
   expect(await smallestFor({ servers }, 3)).toBe("3.role=participant 3.group=2: not [] 2");

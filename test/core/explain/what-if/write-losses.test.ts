@@ -28,12 +28,13 @@ slowTest("--why-not lets a server stay up, where a higher epoch would lose the w
 });
 
 slowTest(
-  "only the JSON of --why-not has a higher epoch that wins by losing writes, and it names the price",
+  "only the JSON of --why-not has a higher epoch that servers cannot reach, and it says nothing about writes",
   async () => {
     // With the writes, S1 would still lose to the higher sid.
     expect(await explain(`${stale(1)} --why-not 1`)).not.toContain("would have won");
     const { whyNot } = await explainAsJson(`${stale(1)} --why-not 1`);
-    expect(whyNot.smallest).toMatchObject({ text: "1.epoch=1 2.epoch=1", lostWrites: { acknowledged: 2 } });
+    expect(whyNot.smallest).toMatchObject({ text: "1.epoch=1 2.epoch=1" });
+    expect(whyNot.smallest).not.toHaveProperty("lostWrites");
   },
 );
 
@@ -41,7 +42,8 @@ test.each([
   ["en", "In the changed run, 2 acknowledged writes would be lost. The original run keeps them."],
   ["zh-CN", "改动之后会丢失 2 次已确认的写入；原来不会丢失。"],
 ])("--what-if names the price in %s", async (language, sentence) => {
-  expect(await explain(`${stale(3)} --what-if 3.epoch=1,2.epoch=1 --lang ${language}`)).toContain(sentence);
+  const wiped = "--servers 3 --leader 3 --write 2 --fail 2,3 --wipe 2,3 --restart 2";
+  expect(await explain(`${wiped} --what-if 1.down --lang ${language}`)).toContain(sentence);
 });
 
 sampleEach([
@@ -86,7 +88,12 @@ slowTest("the price of a change is what the changed scenario loses when it runs 
       let changed = flags;
       for (const up of sidsWith("up")) changed = changed.replace(` --fail ${up}`, "").replace(` --restart ${up}`, "");
       if (sidsWith("down").length > 0) changed += ` --down ${sidsWith("down")}`;
-      const alone = await explainAsJson(`${changed} --epoch ${epochs} --brief`);
+      const { out, err } = await run(`explain ${changed} --epoch ${epochs} --brief --json`.split(" "));
+      if (err.includes("Such values can show who wins")) {
+        expect(smallest.lostWrites).toBeUndefined();
+        return;
+      }
+      const alone = JSON.parse(out);
       expect(alone).toMatchObject({ answer: { leader: sid } });
       expect(smallest.lostWrites?.acknowledged).toBe(alone.lostWrites?.acknowledged);
     }),

@@ -109,10 +109,10 @@ test("zxids can be split into epoch and counter, or declared hexadecimal in the 
 });
 
 test("unknown and empty cells are not read as zero", async () => {
-  const open = 'servers: [{ sid: 4, zxid: 8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]';
-  expect(await read("sid,zxid\n4,8\n2,\n3,未知\n")).toEqual(await read(open));
-  expect(await read("sid,epoch,counter\n4,1,8\n2,1,\n3,1,\n")).toEqual(
-    await read('epoch: 1\nservers: [{ sid: 4, zxid: 1:8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]'),
+  const open = 'leader: 4\nservers: [{ sid: 4, zxid: 8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]';
+  expect(await read("sid,zxid,state\n4,8,leader\n2,,follower\n3,未知,follower\n")).toEqual(await read(open));
+  expect(await read("sid,epoch,counter,state\n4,1,8,leader\n2,1,,follower\n3,1,,follower\n")).toEqual(
+    await read('epoch: 1\nleader: 4\nservers: [{ sid: 4, zxid: 1:8 }, { sid: 2, zxid: "-" }, { sid: 3, zxid: "-" }]'),
   );
   expect(await problemsOf("sid,zxid,epoch\n1,8,1\n2,8,\n", "f")).toEqual([
     "f:3:1: epoch: expected an integer from 0 to 4294967295, found nothing",

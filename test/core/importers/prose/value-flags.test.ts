@@ -10,7 +10,7 @@ test("an epoch for only some servers is refused, and not dropped", async () => {
 });
 
 test.each([
-  ["S1 zxid=8\nS2\nS3 zxid=9", [8n, 9n, 9n]],
+  ["S1 zxid=8\nS2\nS3 zxid=9 leader", [8n, 9n, 9n]],
   ["第1台 zxid=8\n第2台 zxid=7\n第3台 zxid=9", [8n, 7n, 9n]],
   ["虚拟机1 zxid=8\n虚拟机2 zxid=7\n虚拟机3 zxid=9", [8n, 7n, 9n]],
   ["Four servers. Server 2: zxid 7, server 3: zxid 8. Server 1, server 4: zxid 9.", [9n, 7n, 8n, 9n]],

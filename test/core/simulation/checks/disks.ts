@@ -1,5 +1,6 @@
 /** Tracks what each server has on disk and in memory, according to the Zab events of a trace. */
 import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
+import { traceHeader } from "../../../../src/core/simulation/trace-header.ts";
 import type { EpochEvent, PhaseEvent, StateEvent, TraceEvent } from "../../../../src/core/trace/format/events.ts";
 
 /** One server's epochs and zxids, on disk and in memory. */
@@ -26,9 +27,12 @@ export interface Disk {
 export class Disks {
   readonly #disks: Map<number, Disk>;
 
-  constructor({ servers }: Cluster) {
+  constructor(cluster: Cluster) {
+    // The header says which servers begin with a higher acceptedEpoch than the scenario gives.
+    const { accepted } = traceHeader(cluster).past ?? {};
     this.#disks = new Map(
-      servers.map(({ sid, zxid, epoch: currentEpoch, acceptedEpoch }) => {
+      cluster.servers.map(({ sid, zxid, epoch: currentEpoch, acceptedEpoch: given }) => {
+        const acceptedEpoch = accepted?.sids.includes(sid) ? accepted.epoch : given;
         return [sid, { currentEpoch, acceptedEpoch, zxid, durable: zxid, unsure: false, sync: undefined }];
       }),
     );

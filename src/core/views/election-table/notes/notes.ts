@@ -1,7 +1,7 @@
 /** Chooses and words the notes on a run, or on one step. `footer.ts` arranges them below the table. */
 import { findDecidingValuesOfSteps } from "../../../explain/short/deciding-values.ts";
 import type { WriteStatement } from "../../../explain/short/statements.ts";
-import { findWriteStatements } from "../../../explain/short/writes.ts";
+import { findWriteStatements, reportTransactions } from "../../../explain/short/writes.ts";
 import { findWipedWinner } from "../../../explain/wiped-winner.ts";
 import type { DecidingValue, ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import { timelineOf } from "../../../timeline/timeline.ts";
@@ -18,7 +18,7 @@ import {
   findOverlaps,
   findServiceStatements,
 } from "./summary.ts";
-import { describeWrite, listWrites, selectWriteNotes } from "./writes.ts";
+import { describeAssumedPast, describeWrite, listWrites, repeatAssumedPast, selectWriteNotes } from "./writes.ts";
 
 /** What a student may ask about at the prompt of `--play`. */
 export type NoteTopic =
@@ -92,7 +92,8 @@ export function describeStepNotes(before: ZooKeeperView, steps: readonly StepRow
   );
 
   const knownWrites = findWrites(before, []);
-  const writes = findWrites(view, steps)
+  const allWrites = findWrites(view, steps);
+  const writes = allWrites
     .filter(({ step }) => step >= view.steps.length)
     .filter((statement) => !knownWrites.some((known) => isSameClaim(statement, known)));
 
@@ -105,6 +106,7 @@ export function describeStepNotes(before: ZooKeeperView, steps: readonly StepRow
     ...describeWipedWinner(view, messages).filter(({ step }) => step === view.steps.length),
     ...toElectionNotes(elections, context),
     ...writes.flatMap((statement) => toWriteNotes(statement, context)),
+    ...repeatAssumedPast(allWrites, view.steps.length, messages).map((text) => ({ text })),
     ...serviceNotes,
   ];
 }
@@ -261,7 +263,9 @@ function describeLastDeletion(steps: readonly StepRows[], context: NoteContext):
     deletion.kind === "copy-deleted"
       ? messages.copyDeleted(writes, deletion.sids, deletion.keptBy, isEarlier)
       : messages.deletesUncommitted(writes, deletion.sids, isEarlier);
-  return [isEarlier ? messages.inStep(deletion.step, text) : text];
+  const { assumedPast } = reportTransactions(view);
+  const assumption = assumedPast ? [describeAssumedPast(assumedPast.beginnings, messages)] : [];
+  return [isEarlier ? messages.inStep(deletion.step, text) : text, ...assumption];
 }
 
 /** Advises a flag, except on a page, which has buttons for the steps. */

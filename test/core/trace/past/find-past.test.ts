@@ -1,8 +1,8 @@
 import fc from "fast-check";
 import { expect, test } from "vitest";
-import { run } from "../../cli/fake-io.ts";
-import { property } from "../../support/property-runs.ts";
-import { sampleRuns } from "../../support/tiers.ts";
+import { run } from "../../../cli/fake-io.ts";
+import { property } from "../../../support/property-runs.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
 
 async function simulate(flags: string, stdin?: string): Promise<string> {
   const { code, out, err } = await run(`simulate ${flags}`.split(" "), stdin === undefined ? {} : { stdin });
@@ -22,7 +22,6 @@ test.each([
   ["the follower is in the old epoch", "--zxid 1:9,1:8,2:1 --epoch 1,1,2", undefined],
   ["the write's owner is in the new epoch", "--zxid 1:9,1:8,2:1 --epoch 2", undefined],
   ["a server of a later epoch has it too", "--zxid 1:9,1:8,2:1,1:9,2:1 --epoch 1,2,2,3,2 --down 4", undefined],
-  ["the servers of the new epoch differ", "--zxid 1:9,1:8,1:7,2:1,2:1 --epoch 1,2,2,2,2", undefined],
   [
     "a table leaves the follower's epoch open",
     "- --start 1+3",
@@ -42,12 +41,56 @@ test.each([
   expect(await simulate("- --json", JSON.stringify(cluster))).toBe(trace);
 });
 
-test("an epoch that a follower only takes from its leader shows nothing", async () => {
-  const flags = "--zxid 1:9,1:8,2:1 --leader 3 --start 1";
-  expect(await tell(flags)).toContain("S3 has it");
-  expect(await tell(`${flags} --epoch 1,2,2`)).toMatch(
-    /S1 deletes the write with zxid 1:9: no other server ever had it/,
-  );
+test.each([
+  ["a follower of the initial leader shows it", "--zxid 1:9,1:8,2:1 --leader 3 --start 1"],
+  ["only one quorum can have begun the epoch", "--zxid 1:9,1:8,1:8,2:1,1:7 --start 2+3+4,1"],
+])("a write is deleted without an assumption if %s", async (_, flags) => {
+  const text = await tell(flags);
+  expect(text).toContain("S1 deletes the write with zxid 1:9: no other server ever had it");
+  expect(text).not.toContain("assumes");
+});
+
+test.each([
+  ["", "--zxid 1:9,1:8,2:1 --down 3 --write 2 --start 3"],
+  [", also with an empty server", "--zxid 1:9,0,2:1 --down 3 --write 2 --start 3"],
+  [", also before a disk is wiped", "--zxid 1:9,1:8,2:1 --down 3 --write 2 --start 3 --fail 1 --wipe 1"],
+])("a quorum has accepted the epoch of a server that is down%s", async (_, flags) => {
+  expect(await simulate(`${flags} --json`)).toMatch(/"type":"propose".*"zxid":"0x300000002"/);
+});
+
+test.each([
+  "simulate",
+  "simulate --step 1",
+  "simulate --phases",
+  "explain",
+  "explain --step 2",
+  "explain --full",
+])("%s says once what it assumes, and only if the values leave a choice", async (view) => {
+  const assumptionsFor = async (zxids: string) => {
+    const { out } = await run(`${view} --zxid ${zxids} --leader 5 --start 1,2`.split(" "));
+    return out.replace(/\s+/g, " ").match(/This run assumes[^.]*/g);
+  };
+  expect(await assumptionsFor("5:3,5:2,6:2,6:2,6:2")).toEqual([
+    "This run assumes that epoch 6 began right after the write 5:3; the zxids do not prove it",
+  ]);
+  expect(await assumptionsFor("5:3,5:2,5:3,6:2,6:2")).toBeNull();
+});
+
+test("the table of a later step repeats the assumption beside a deletion", async () => {
+  const text = await tell("--zxid 5:4,5:3,5:3,5:2,5:2,6:1,6:1 --start 2+3+6+7,1 --step 2");
+  expect(text).toMatch(/S1 deletes the write with zxid 5:4.* assumes that epoch 6 began right after the write 5:3/);
+});
+
+test("the JSON explanation has the assumption, unless nothing depends on it", async () => {
+  const explain = async (steps: string) =>
+    JSON.parse((await run(`explain --zxid 5:3,6:2,6:2 ${steps} --json`.split(" "))).out);
+  const { assumedPast } = await explain("--start 2+3,1");
+  expect(assumedPast).toEqual([{ epoch: 6, after: "0x500000003", doubt: "assumed" }]);
+  expect(await explain("--start 2+3")).not.toHaveProperty("assumedPast");
+});
+
+test("an election on values without a past says that servers cannot reach them", async () => {
+  expect(await tell("--zxid 1:9,1:8,2:1 --epoch 2")).toContain("real servers cannot reach these values");
 });
 
 interface Disk {

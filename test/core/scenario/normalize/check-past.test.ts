@@ -1,0 +1,66 @@
+import { expect, test } from "vitest";
+import { pathToLocation } from "../../../../src/core/errors/field-path.ts";
+import { checkScenario } from "../../../../src/core/simulation/check-scenario.ts";
+import { run } from "../../../cli/fake-io.ts";
+
+const runOn = (line: string) => run(line.split(" "));
+
+test.each([
+  ["1:9,1:8,2:1", "--leader 3 --write 1 --fail 3", "S1 has zxid 1:9 and S2 has zxid 1:8", "--zxid 1:9,2:1,2:1"],
+  ["1:9,1:8,2:1", "--leader 3 --down 1 --restart 1", "epoch 2 began on a quorum", "--zxid 1:9,1:8,2:1 --epoch 1,2,2"],
+  ["1:10,1:9,1:9", "--leader 3 --write 1 --start 1", "S1 has zxid 1:10", "--zxid 1:10,1:9,1:9 --epoch 1,2,2"],
+  ["10,-,9", "--leader 3 --start 1", "S2 has the assumed zxid 10", "--zxid 10,9,9"],
+  ["1:1,1:1,2:1", "--leader 1 --start 3", "S3 is in epoch 2", "--zxid 1:1,1:1,2:1 --epoch 3,3,2"],
+  [
+    "1:9,1:8,1:8,2:1,1:7",
+    "--start 1+2+3 --write 1",
+    "S1 can win with zxid 1:9",
+    "--zxid 1:9,1:8,1:8,2:1,1:7 --epoch 1,2,2,2,1",
+  ],
+  [
+    "1:9,1:8,1:8,2:1,1:7",
+    "--partition 1,2,3/4,5 --write 1",
+    "S1 can win with zxid 1:9",
+    "--zxid 1:9,1:8,1:8,2:1,1:7 --epoch 1,2,2,2,1",
+  ],
+])("--zxid %s %s is refused with values that run", async (zxids, steps, conflict, values) => {
+  const { code, out, err } = await runOn(`simulate --zxid ${zxids} ${steps}`);
+  expect([code, out]).toEqual([2, ""]);
+  expect(err).toContain(conflict);
+  expect(err).toContain(`such as ${values}\n`);
+  expect((await runOn(`simulate ${values} ${steps}`)).code).toBe(0);
+});
+
+test.each([
+  "--zxid 1:9,1:8,2:1 --leader 3 --fail 3 --write 1",
+  "--zxid 1:10,1:9,1:9 --leader 3 --start 1",
+  "--zxid 1:10,1:9,1:9 --leader 3 --down 1 --restart 1",
+  "--zxid 1:9,1:8,1:8,2:1,1:7 --start 2+3+4,1 --write 1",
+  "--zxid 1:9,1:8,2:1 --leader 3 --write 1 --protocol raft",
+])("%s runs", async (flags) => {
+  expect(await runOn(`simulate ${flags}`)).toMatchObject({ code: 0 });
+});
+
+test("compare leaves out only ZooKeeper if the values have no past, unless it is asked for", async () => {
+  const line = "compare --zxid 1:9,1:8,2:1 --leader 3 --write 1 --fail 3";
+  const { code, out, err } = await runOn(line);
+  expect([code, out, err]).toEqual([0, expect.stringMatching(/raft/i), expect.stringContaining("S1 has zxid 1:9")]);
+  expect((await runOn(`${line} --protocols zookeeper,raft`)).code).toBe(2);
+});
+
+test("--what-if says who wins on values without a past, and nothing about writes", async () => {
+  const line = "explain --zxid 1:9,2:1,2:1 --leader 3 --write 1 --fail 3 --what-if 2.zxid=1:8";
+  const { out } = await runOn(line);
+  expect(out).toMatch(/S\d would/);
+  expect(out).not.toMatch(/write|lost/);
+  expect(JSON.parse((await runOn(`${line} --json`)).out).whatIf).not.toHaveProperty("lostWrites");
+});
+
+test.each([
+  ["guessDecides", ["-", 8, 8], {}],
+  ["noPast", ["1:9", "1:8", "2:1"], { leader: 3, steps: [{ write: 1 }] }],
+])("a caller without the command line gets the refusal %s too", (code, zxids, more) => {
+  const data = { servers: zxids.map((zxid, index) => ({ sid: index + 1, zxid })), ...more };
+  const faults = [expect.objectContaining({ fault: [code, expect.anything()] })];
+  expect(() => checkScenario({ data, faults: [], place: pathToLocation })).toThrow(expect.objectContaining({ faults }));
+});
