@@ -8,6 +8,7 @@ import type { Cluster } from "../../core/scenario/model/cluster.ts";
 import { NameResolver } from "../../core/scenario/model/given-names.ts";
 import type { WrittenStep } from "../../core/scenario/model/written-step.ts";
 import { applyStep, normalizeStep } from "../../core/scenario/normalize/steps.ts";
+import { restartsOne } from "../../core/scenario/plan/restart-running.ts";
 import { startOrRestart } from "../../core/scenario/plan/start-or-restart.ts";
 import type { StepData } from "../../core/scenario/schema/step-schema.ts";
 import { toComparableText } from "../../wiring/protocols/parse-scenario.ts";
@@ -134,6 +135,7 @@ function isPossibleAfter(count: number, step: WrittenStep | undefined, cluster: 
   for (const { action } of cluster.steps.slice(0, count)) applyStep(action, conditions, protocolExtensions);
   const isAnyStarted = [...conditions.values()].some((condition) => condition !== "off");
   if (!isAnyStarted && step.kind !== "start" && step.kind !== "partition") return false;
+  if (restartsOne(step) && conditions.get(Number(step.targets[0])) === "up") return true;
 
   const faults: unknown[] = [];
   for (const { fields } of step.kind === "start" ? startOrRestart(step, conditions) : [step]) {

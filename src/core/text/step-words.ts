@@ -8,6 +8,9 @@ interface StepWords {
   readonly isOnlyForPrompts?: true;
 }
 
+/** Unlike the other words for `restart`, these say that the server was down. */
+export const comeBackWords: readonly string[] = "recover revive rejoin back 恢复 恢復".split(" ");
+
 /** The election table's label for each step is among these, in every language. */
 const wordsByStep: Readonly<Record<string, StepWords>> = {
   start: { fields: "启动 啟動", synonyms: "starts up boot launch begin turn-on" },
@@ -17,7 +20,7 @@ const wordsByStep: Readonly<Record<string, StepWords>> = {
       "fails crash crashes kill stop stops down die dies dead shutdown turn-off terminate failure fault 停掉 关闭 關閉 关掉 關掉 杀 殺 挂 掛",
   },
   stop: { fields: "停止", synonyms: "" },
-  restart: { fields: "重启 重啟 重新启动", synonyms: "restarts recover revive rejoin reboot back 重新啟動 恢复 恢復" },
+  restart: { fields: "重启 重啟 重新启动", synonyms: `restarts reboot 重新啟動 ${comeBackWords.join(" ")}` },
   pause: { fields: "暂停 暫停", synonyms: "pauses freeze suspend hang sigstop" },
   resume: { synonyms: "resumes continue continues unpause wake-up sigcont 继续运行 繼續執行" },
   wipe: { synonyms: "loses-its-data lose-their-data 换上空磁盘 換上空磁碟", isOnlyForPrompts: true },

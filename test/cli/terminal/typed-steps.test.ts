@@ -41,6 +41,21 @@ test("a wipe of a running server says to crash it first, which works", async () 
   expect((await type(["fail 1; wipe 1"])).steps).toBe("--fail 1 --wipe 1");
 });
 
+test.each(["S5 is back", "Recover leader", "5号恢复"])("%s does not crash the running server", async (line) => {
+  expect((await type([line])).steps).toBe("");
+});
+
+test("a server is back only after a crash, but restart crashes it first", async () => {
+  expect((await type(["S1 is back"])).answer).toContain("S1 is already running.");
+  expect((await type(["fail 1; S1 is back"])).steps).toBe("--fail 1 --start S1");
+  expect((await type(["restart 1"])).steps).toBe("--restart 1");
+});
+
+test("a restart of a running server follows the row in view", async () => {
+  const screens = await typeLines("simulate --play", ["", "restart 1"]);
+  expect(screens[2]).toContain("1. S1 fails");
+});
+
 slowTest("a third side is refused after an earlier step too", async () => {
   expect((await type(["write 1", "999", "cut S1 off from S5"])).steps).toBe("--write 1");
 });

@@ -34,8 +34,8 @@ describe.each(serverSteps)("the words for %s", (step, before, inSentence) => {
   test("mean it at a prompt", () => {
     const asCrash = (flag: string) => flag.replace("stop", "fail");
     for (const word of words) {
-      const typed = parseStepLine(`${word} 2`).map(({ flag, text }) => `${asCrash(flag)} ${text}`);
-      expect(typed, word).toEqual([`${asCrash(step)} 2`]);
+      const typed = parseStepLine(`${word} 2,3`).map(({ flag, text }) => `${asCrash(flag)} ${text}`);
+      expect(typed, word).toEqual([`${asCrash(step)} 2,3`]);
     }
   });
 

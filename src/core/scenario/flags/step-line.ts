@@ -1,4 +1,5 @@
 import { findBySynonym, listSynonyms } from "../../errors/did-you-mean.ts";
+import { comeBackWords } from "../../text/step-words.ts";
 import {
   countsWrites,
   parseSidList,
@@ -66,7 +67,8 @@ export function parseStepLine(line: string, impliedFlag?: Flag): TypedStep[] {
   const text = toAsciiPunctuation(line).replace(aroundLabel, "");
   for (const clause of text.split(/;|(?:--|\b)then\b|然[后後]/i)) {
     const parts = clause.split(stepWord);
-    const flags = parts.filter((_, index) => index % 2 === 1).map(findFlag);
+    const words = parts.filter((_, index) => index % 2 === 1);
+    const flags = words.map(findFlag);
     const values = parts.filter((_, index) => index % 2 === 0).map(trimValue);
     // Without a step word, no word is a filler: "shut off S3" must not start S3.
     const isBareValue = flags.length === 0 && /\d/.test(clause) && removeFillers(clause) === clause;
@@ -78,10 +80,18 @@ export function parseStepLine(line: string, impliedFlag?: Flag): TypedStep[] {
     for (const [index, value] of values.entries()) {
       const flag = flags[index];
       if (!flag) return [];
-      steps.push(toStep(flag, value, areValuesFirst));
+      const step = toStep(flag, value, areValuesFirst);
+      steps.push(bringsOneBack(words[index], step) ? { ...step, flag: "start" } : step);
     }
   }
   return steps;
+}
+
+/** "S3 is back" must not crash a running S3, as `restart 3` does. `start 3` only brings it back. */
+function bringsOneBack(word: string | undefined, { text }: StepFlag): boolean {
+  if (word === undefined || !comeBackWords.includes(word.toLowerCase())) return false;
+  const targets = parseStepFlag("restart", text)?.flat() ?? [];
+  return targets.length === 1 && targets[0] !== "all";
 }
 
 function findFlag(word: string): Flag | undefined {
