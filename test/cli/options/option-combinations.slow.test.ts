@@ -89,6 +89,8 @@ const values: Record<string, string> = {
   "--fail": "3",
   "--stop": "3",
   "--restart": "2",
+  // The restart of a follower causes no election.
+  "check --restart": "3",
   "--pause": "3",
   "--resume": "2",
   "--partition": "S1/S2",
