@@ -183,5 +183,6 @@ function describeForScreenReader({ rule, why, electionTable }: Slide): string {
     const filled = cells.filter(({ text }) => text !== "");
     return [labelWithCount(row), ...filled.map(({ text, server }) => `${server} ${text}`)].join("; ");
   });
-  return [rule, ...rows, why].join(". ").replace(/([.。])\. /g, "$1 ");
+  const parts = [rule, ...rows, why].filter((part) => part !== "");
+  return parts.join(". ").replace(/([.。])\. /g, "$1 ");
 }

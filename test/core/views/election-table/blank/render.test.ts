@@ -114,6 +114,10 @@ test("a blank slide does not name its scenario", async () => {
   expect(await print("old-epoch-loses --blank --format svg")).not.toContain("old-epoch-loses");
 });
 
+test("the description of a blank slide begins with its first row", async () => {
+  expect(await print("five-server-restart --blank --format svg")).toContain("<desc>at first; S1 FOLLOWING");
+});
+
 test("a saved trace gives the same task", async () => {
   const { out: stdin } = await run(["simulate", "--json"]);
   expect((await run(["table", "-", "--blank"], { stdin })).out).toBe((await run(["simulate", "--blank"])).out);
