@@ -21,7 +21,11 @@ test("the old leader deletes a proposed write, and keeps a committed one", async
   expect((await run(`simulate ${flags.replace("propose", "write")}`.split(" "))).out).not.toContain("delete");
 });
 
-test.each(["propose: 2", "propose 2"])("in a file, the step %s is the flag --propose 2", async (step) => {
+test.each([
+  "propose: 2",
+  "propose 2",
+  "propose: { n: 2 }",
+])("in a file, the step %s is the flag --propose 2", async (step) => {
   const stdin = `servers: 3\nleader: 3\nsteps:\n  - ${step}\n  - fail: 3\n  - write: 1\n  - restart: 3\n`;
   const { out } = await run(["simulate", "-", "--json"], { stdin });
   expect(out).toBe((await run(`simulate --json ${flags}`.split(" "))).out);

@@ -94,6 +94,19 @@ test.each([
   expect(await printLines(name)).toContainEqual(expect.stringMatching(needed));
 });
 
+test("a refused write looks like any other write", async () => {
+  expect(await printLines("--servers 3 --leader 3 --fail 1,2 --write 1")).toContain("2. 1 write down down ______");
+});
+
+test("on a terminal, no hint below the task names the winner", async () => {
+  const show = async (...flags: string[]) => {
+    const { out, err } = await run(["simulate", ...flags], { columns: 80 });
+    return out + err;
+  };
+  expect(await show()).toContain("why S2");
+  expect(await show("--blank")).not.toContain("why S2");
+});
+
 test("servers with equal gaps keep their own columns", async () => {
   const { out } = await run("simulate --servers 15 --blank --format markdown".split(" "));
   expect(readRows(out)[0]?.cells).toHaveLength(16);
