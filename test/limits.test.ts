@@ -11,8 +11,8 @@ import { maxAliases } from "../src/core/formats/yaml.ts";
 import { maxWrittenServers } from "../src/core/importers/aliases/server-shorthand.ts";
 import { maxServerListLength } from "../src/core/importers/lists/server-list.ts";
 import { maxVoteListLength } from "../src/core/importers/lists/vote-list.ts";
-import { maxProseLength, maxSentenceLength } from "../src/core/importers/prose/sentences.ts";
-import { maxFacts, maxProseServers } from "../src/core/importers/prose/to-flags.ts";
+import { maxClauses, maxProseLength, maxSentenceLength } from "../src/core/importers/prose/clauses.ts";
+import { maxProseServers } from "../src/core/importers/prose/to-flags.ts";
 import * as scenario from "../src/core/scenario/model/limits.ts";
 import { maxLength, maxReportedErrors } from "../src/core/scenario/model/limits.ts";
 import { inputsPerPair, inputsPerStep } from "../src/core/simulation/election-progress.ts";
@@ -79,7 +79,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "length of a text in sentences": [maxProseLength],
   "length of one sentence": [maxSentenceLength],
   "servers described in sentences": [maxProseServers],
-  "facts stated in sentences": [maxFacts],
+  "clauses in sentences": [maxClauses],
   "length of a list with one server per line": [maxServerListLength],
   "length of a list of votes": [maxVoteListLength],
   "problems listed": [maxReportedErrors],

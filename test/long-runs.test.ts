@@ -1,8 +1,6 @@
 /** Tests that work grows no faster than the job. The tests count operations, because times depend on the machine. */
 import { afterEach, expect, test, vi } from "vitest";
 import { main } from "../src/cli/main.ts";
-import { findUnparsedWords } from "../src/core/importers/prose/sentence/find-unparsed-words.ts";
-import { tokenize } from "../src/core/importers/prose/sentence/tokenize.ts";
 import { ElectionRunner } from "../src/core/simulation/election-runner.ts";
 import { WriteLedger } from "../src/core/writes/ledger.ts";
 import { ZxidSet } from "../src/core/writes/zxid-set.ts";
@@ -47,21 +45,6 @@ test("selectLatestResponses reads each of 1,000 leaders' responses a few times",
   }));
   expect(selectLatestResponses(responses)).toHaveLength(1000);
   expect(reads).toBeLessThan(20_000);
-});
-
-test("findUnparsedWords reads each of 400 dashes a few times", () => {
-  const text = "-".repeat(400);
-  let reads = 0;
-  const words = tokenize(text).map((word) => ({
-    ...word,
-    get kind() {
-      reads++;
-      return word.kind;
-    },
-  }));
-  expect(words).toHaveLength(400);
-  expect(findUnparsedWords(text, { words, consumed: new Set(), actions: [], claims: [] })).toEqual([]);
-  expect(reads).toBeLessThan(4000);
 });
 
 async function countLookups(command: string, failovers: number): Promise<number> {

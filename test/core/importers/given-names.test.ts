@@ -97,9 +97,9 @@ test("an error quotes a flag as it was typed", async () => {
 });
 
 test("a sentence that names a server, but is unclear, is refused as it was typed", async () => {
-  const stdin = `${tables["a table"](["red", "green", "blue"])}\nblue wobbles strangely.\n`;
+  const stdin = `${tables["a table"](["red", "green", "blue"])}\nblue crashes strangely.\n`;
   expect(await runAndGetErrors(["simulate", "-"], { stdin })).toEqual([
-    expect.stringContaining('"blue wobbles strangely." is not understood'),
+    expect.stringContaining('"blue crashes strangely." is not understood'),
   ]);
 });
 

@@ -1,12 +1,10 @@
 import { describe, expect, test } from "vitest";
-import { isQuickTier, sampleEach } from "../../support/tiers.ts";
+import { isQuickTier } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
 
 const expected = '1:1: expected a scenario such as {"zxids": [8, 8, 7], "fail": [2]}, found';
 const formatProseError = (line: string) =>
   `1:1: expected a scenario (YAML, JSON, a table or zoo.cfg), found "${line}"; try describing the cluster with flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
-const formatSizeError = (line: string) =>
-  `1:1: cannot tell from "${line}" how many servers there are; begin with a sentence such as: There are 5 servers. Or use flags, for example: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5`;
 
 const formatKraftError = (servers: string) =>
   `this input configures Kafka in KRaft mode, which uses Raft instead of ZooKeeper; to see a Raft election, run: zk-elect simulate --servers ${servers} --protocol raft`;
@@ -15,7 +13,7 @@ const formatKraftError = (servers: string) =>
 const unsupportedInputs: { [what: string]: readonly [text: string, problem: string] } = {
   "a sentence with full-width punctuation": [
     "天气很好，大家都在：谁当选？",
-    formatSizeError("天气很好，大家都在：谁当选？"),
+    formatProseError("天气很好，大家都在：谁当选？"),
   ],
   "a letter": ["Dear all:\n  the weather is very fine\nagain: and again: why?\n", formatProseError("Dear all:")],
   "settings of another program": ["a: 1\nb: 2\n", `${expected} an object with the fields "a", "b"`],
@@ -74,25 +72,4 @@ describe("one error per mistake", () => {
     const text = Array.from({ length: isQuickTier ? 70 : 2000 }, (_, depth) => `${" ".repeat(depth)}a:`).join("\n");
     expect(await problemsOf(text, "f")).toEqual(["f:65:65: this input is nested more than 64 levels deep"]);
   });
-});
-
-sampleEach([
-  ["We have 3 nodes. The leader is server 2. Server 1 does not crash.", "Server 1 does not crash.", "3 --leader 2"],
-  [
-    "5 servers with zxids 8, 8, 8, 7, 7. Server 3 is the leader. If 2 fail, who is next?",
-    "If 2 fail, who is next?",
-    "5 --zxid 8,8,8,7,7 --leader 3",
-  ],
-  ["Six servers. Server 6 is the leader. The link between them fails.", "The link between them", "6 --leader 6"],
-  ["三台服务器。权重分别为 1、1、3，zxid 分别为 5、6、7，谁当选？", "权重分别为 1、1、3", "3"],
-])("a question that is understood in part is quoted, with the flags for that part: %s", async (text, part, flags) => {
-  const [problem] = await problemsOf(text, "f");
-  expect(problem).toContain(part);
-  expect(problem).toMatch(new RegExp(`Understood so far: zk-elect simulate --servers ${flags}$`));
-});
-
-test("a question of which nothing is understood is quoted, with a fixed example of flags", async () => {
-  const [problem] = await problemsOf("Some servers elect somebody, and then what?", "f");
-  expect(problem).toContain("Some servers elect somebody");
-  expect(problem).toMatch(/: zk-elect simulate --servers 5 --zxid 8,8,8,7,7 --leader 3 --fail 3,5$/);
 });

@@ -1,17 +1,18 @@
 import { describe, expect, test } from "vitest";
-import { hasKind, type TokenKind, tokenize } from "../../../src/core/importers/prose/sentence/tokenize.ts";
+import { matchPhrase, normalize } from "../../../src/core/importers/prose/match.ts";
+import type { Meaning } from "../../../src/core/importers/prose/phrases.ts";
 import { parseStepLine } from "../../../src/core/scenario/flags/step-line.ts";
 import { listStepWords } from "../../../src/core/text/step-words.ts";
 import { run } from "../../cli/fake-io.ts";
 import { sampleEach } from "../../support/tiers.ts";
 import { formatSteps, problemsOf, read } from "./helpers.ts";
 
-/** Each step, with what must come before it, and its kind of word in a sentence. */
-const serverSteps: readonly (readonly [step: string, before: string, inSentence: TokenKind])[] = [
-  ["fail", "", "down"],
-  ["stop", "", "down"],
+/** Each step, with what must come before it, and its meaning in a sentence. */
+const serverSteps: readonly (readonly [step: string, before: string, inSentence: Meaning])[] = [
+  ["fail", "", "fail"],
+  ["stop", "", "fail"],
   ["start", "fail 2", "start"],
-  ["restart", "fail 2", "back"],
+  ["restart", "fail 2", "restart"],
   ["pause", "", "pause"],
   ["resume", "pause 2", "resume"],
 ];
@@ -40,9 +41,9 @@ describe.each(serverSteps)("the words for %s", (step, before, inSentence) => {
   });
 
   test("mean no other step in a sentence", () => {
-    const otherKinds = serverSteps.map(([, , kind]) => kind).filter((kind) => kind !== inSentence);
-    const misread = words.filter((word) => tokenize(word).some((token) => hasKind(token, otherKinds)));
-    expect(misread).toEqual([]);
+    const clauses = words.flatMap((word) => [`${word} S2`, `S2 ${word}`]);
+    const meanings = clauses.flatMap((clause) => matchPhrase(normalize(clause))?.meaning ?? []);
+    expect(new Set(meanings)).toEqual(new Set([inSentence]));
   });
 
   test("are no flags", async () => {

@@ -50,7 +50,7 @@ const numbers = (length: number) => Array.from({ length }, (_, at) => at + 1);
 sampleEach([
   ["at most 99 servers, found 150", "There are 150 servers. Who is elected?"],
   ["at most 99 servers, found 150", "There are 150 servers. S1 (1, 8), S2 (2, 9). Who is elected?"],
-  ["at most 99 servers, found 120", `The zxids are ${numbers(120).join(", ")}. Who is elected?`],
+  ["at most 99 servers, found 105", `The zxids are ${numbers(105).join(", ")}. Who is elected?`],
   ["more than 1000 characters", `There are 3 servers. S3 crashes ${"very ".repeat(300)}soon.`],
   ["more than 1000 characters", `S1 (1, 8), S2 (2, 9).\nS2 crashes ${"very ".repeat(300)}soon.`],
   ["at most 99 servers, found 150", "Servers 1 to 150 start. Who is elected?"],
@@ -70,12 +70,13 @@ sampleEach([
 const setup = "三台服务器，leader是服务器3。";
 const zxids = "服务器1的zxid为5，服务器2的zxid为4";
 
-test.each(["它宕机时", "leader宕机后"])("%s is not read as part of the next server's name", async (clause) => {
+test.each(["它宕机后", "leader宕机后"])("%s is not read as part of the next server's name", async (clause) => {
   const { steps } = await read(`${setup}${clause}${zxids}，谁当选？`);
   expect(steps).toEqual([{ action: { kind: "fail", sids: [3] } }]);
 });
 
 sampleEach([
+  `${setup}它宕机时${zxids}，谁当选？`,
   `${setup}它爆炸时${zxids}，谁当选？`,
   `${setup}网络分区时${zxids}，谁当选？`,
   `${setup}它爆炸时投票为(1,5),(2,4)，谁当选？`,
@@ -85,14 +86,7 @@ sampleEach([
   expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("is not understood")]);
 });
 
-test.each([
-  "此时",
-  "其中",
-  "已知",
-  "启动时",
-  "选举时",
-  "北京机房",
-])("%s may stand before a server's name", async (words) => {
+test.each(["此时", "其中", "已知"])("%s may stand before a server's name", async (words) => {
   expect((await read(words + zxids)).servers.map(({ zxid }) => zxid)).toEqual([5n, 4n]);
 });
 

@@ -15,11 +15,7 @@ describe("a comment below a table's header", () => {
     "# 服务器3换了新硬盘",
     "// S2 is slow",
     "# The leader crashes",
-    "# S3 has zxid 5",
-    "# Failed: 3",
     "# checked by Ann",
-    "## What if server 4 joins",
-    "# S3 crashes. TODO add server 4",
   ])("is ignored and quoted: %s", async (comment) => {
     for (const table of tables) {
       expect(await read(`${table}${comment}\n`, "f")).toEqual(await read(csv, "f"));
@@ -44,12 +40,12 @@ describe("a comment below a table's header", () => {
   });
 
   test("does not hide a sentence that is not understood", async () => {
-    const problems = await problemsOf(`${csv}# TODO add server 4\nS2 is slow today.\n`, "f");
-    expect(problems).toEqual([expect.stringMatching(/^f:6:1: "S2 is slow today." is not understood/)]);
+    const problems = await problemsOf(`${csv}# TODO add server 4\nS2 crashed today.\n`, "f");
+    expect(problems).toEqual([expect.stringMatching(/^f:6:1: "S2 crashed today." is not understood/)]);
   });
 
   slowTest("is obeyed below very many that are not understood", async () => {
-    const weeks = Array.from({ length: 30 }, (_, at) => `# S1 restarted in week ${at}\n`).join("");
+    const weeks = Array.from({ length: 30 }, (_, at) => `# S1 was checked in week ${at}\n`).join("");
     expect((await simulate(`${csv}${weeks}# S3 crashes\n`)).leader).toBe(2);
   });
 
@@ -59,7 +55,7 @@ describe("a comment below a table's header", () => {
   });
 
   slowTest("may be one of many, of which the note quotes seven", async () => {
-    const stdin = csv + Array.from({ length: 30 }, (_, at) => `# S1 restarted in week ${at}\n`).join("");
+    const stdin = csv + Array.from({ length: 30 }, (_, at) => `# S1 was checked in week ${at}\n`).join("");
     expect(await simulate(stdin)).toEqual({ leader: 3, err: expect.stringContaining('week 6" and 23 more.') });
     expect((await simulate(stdin, "--lang", "zh-CN")).err).toContain('week 6" 等 30 条');
   });

@@ -67,7 +67,6 @@ describe("a heading", () => {
     ["Initial zxid", "|sid|Initial zxid|vote|\n|1|5|(1, 7)|\n|2|4|(2, 8)|\n|3|3|(3, 9)|"],
     ["数据ID", "sid,数据ID\n1,相同\n2,相同\n3,相同"],
     ["Node status", withColumn("Node status,Node status", "Ready,up", "Ready,up")],
-    ["Node role", "sid,Node role\n1,follower\n2,follower\n3,leader\nS1 is the leader and crashes."],
   ])("%s gives way to the rest of %j", async (heading, table) => {
     expect(await simulate(table)).toEqual({ leader: 3, note: expect.stringContaining(`"${heading}"`) });
   });

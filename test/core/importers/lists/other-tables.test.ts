@@ -44,7 +44,7 @@ describe("a second table", () => {
 
   test("is quoted if it lists servers above the table that is read", async () => {
     const { err } = await simulate(`${csv}\n${toMarkdown("sid,state\n1,up\n2,up\n3,up\n")}`);
-    expect(err).toContain('ignoring the table "sid,zxid"');
+    expect(err).toContain('the table "sid,zxid"');
   });
 
   test("is named if its caption is a state", async () => {

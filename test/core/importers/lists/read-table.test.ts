@@ -153,7 +153,7 @@ test("errors point to the cell that causes them", async () => {
     'f:3:5: role: expected participant or observer, found "leader"',
   ]);
   expect(await problemsOf("| sid | zxid |\n| 1 | 8 |\n\nquorum: 1\n", "f")).toEqual([
-    'f:4:1: expected a table row with as many cells as the header row, found "quorum: 1"',
+    expect.stringContaining('f:4:1: "quorum: 1" is not understood'),
   ]);
   expect(await problemsOf("|sid|zxid|\n|1|8|\n\nLater:\n|sid|zxid|\n|1|9|\n", "f")).toEqual([
     "f:5:1: found a second table, besides the table of servers in line 1; keep only one table",
@@ -291,8 +291,8 @@ describe("a row with an unusual cell is not read as a sentence", () => {
   sampleEach([
     ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash."],
     ["sid,zxid\n1,8\n2,8\n3,7\n", "S1, S2 crash"],
-    ["sid host\n1 a\n2 b\n3 c\n", "S4 crashes"],
-    ["sid zxid role\n1 8 participant\n2 8 participant\n3 7 participant\n", "S4 is down"],
+    ["sid host\n1 a\n2 b\n3 c\n", "S3 crashes"],
+    ["sid zxid role\n1 8 participant\n2 8 participant\n3 7 participant\n", "S3 is down"],
   ])("below %j, %j is still a sentence", async (table, sentence) => {
     expect((await readDescription(table + sentence, "f")).notices).toContainEqual(
       expect.objectContaining({ kind: "read-as" }),

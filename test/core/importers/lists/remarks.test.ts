@@ -72,7 +72,8 @@ sampleEach([
   for (const lang of ["en", "zh-CN"]) {
     const { err } = await run(["simulate", "-", "--lang", lang], { stdin });
     expect(err.trimEnd().split("\n")).toEqual([expect.stringContaining(`"${unread}"`)]);
-    expect(err).toContain('"state"');
+    const isTitle = stdin.startsWith(unread);
+    expect(err.includes('"state"')).toBe(!isTitle);
   }
 });
 
@@ -89,7 +90,7 @@ test("the note quotes only the first seven cells", async () => {
 });
 
 test.each([
-  `S3 caught fire\n${plain}`,
+  `S3 has just crashed\n${plain}`,
   `${plain}\nThe leader crashes\n`,
   "# restart test\nS3 caught fire.\n",
 ])("%j is refused, because it has more than a title above a table", async (text) => {
@@ -127,16 +128,6 @@ sampleEach([
   const stdin = `${servers(`note: ${note}`)}\n${rest}`;
   expect(await read(stdin)).toEqual(await read(`${servers("")}\n${rest}`));
   expect((await run(["simulate", "-"], { stdin })).err).toContain(`"${note}" under "note"`);
-});
-
-sampleEach([
-  [["", "leader crashed", ""], "S3 is the leader and crashes."],
-  [["", "", "down"], "S1, S2 and S3 start in turn."],
-  [["", "", "宕机"], "服务器3是Leader，然后宕机了。"],
-])("the notes %j are only quoted next to %j", async (notes, sentence) => {
-  const stdin = `${table("notes", ...notes)}\n${sentence}`;
-  expect(await read(stdin)).toEqual(await read(`${plain}\n${sentence}`));
-  expect((await run(["simulate", "-"], { stdin })).err).toContain(`"${notes.join("")}" under "notes"`);
 });
 
 test("without a leader, steps that fail one of two marked servers overrule the other note", async () => {

@@ -95,7 +95,7 @@ test.each([
   ["host,myid,release\na,1,3.8.4\nb,2,3.8.4\nc,3,3.9.2", 3, '"release"'],
   ["host,myid,cpu\na,1,4\nb,2,4\nc,3,4", 3, '"cpu"'],
   ["sid,1,2,3\nzxid,9,8,9\nNote, S3 crashes, who wins", 1, "--start 1+2"],
-  ["sid,zxid\n1,9\n2,8\n4,8\n3号宕机，5号宕机", 1, "--start 1+2+4"],
+  ["sid,zxid\n1,9\n2,8\n4,8\n有5台服务器，3号宕机，5号宕机", 1, "--start 1+2+4"],
   ["sid,zxid\n1,9\n2,8\n3,9\n4,8\n5,9\nCrashed: 3, 5", 1, "--start 1+2+4"],
   ["sid,zxid,load\n1,8,high\n2,9,average\n3,7,low", 2, '"load"'],
   ["load,sid,zxid\nhigh,1,8\nlow,2,7\naverage,3,9", 3, '"load"'],

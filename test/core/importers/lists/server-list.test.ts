@@ -48,7 +48,7 @@ test("errors have a line number, and unparsed text is rejected", async () => {
     "f:2:1: server id 1 is already used by line 1",
   ]);
   expect(await problemsOf("sid=1 zxid=8\nsid=2 zxid=9 maybe\n", "f")).toHaveLength(1);
-  expect(await problemsOf("sid=1 zxid=8\nand then?\nsid=2 zxid=9\n", "f")).toHaveLength(1);
+  expect(await problemsOf("sid=1 zxid=8\nand then it crashes?\nsid=2 zxid=9\n", "f")).toHaveLength(1);
 });
 
 /** Each case is the same list, as it appears in articles and chats. */

@@ -1,8 +1,8 @@
 /**
  * Invents a run, and tells it in sentences. Each clause has a text and the facts that it states:
  *
- *   "Our ensemble has 3 members"   servers 3
- *   "S2 acts as the leader"        leader 2
+ *   "Our ensemble has 3 servers"   servers 3
+ *   "S2 leads"                     leader 2
  *   "stop S1"                      step 1: fail 1
  */
 import fc from "fast-check";
@@ -15,52 +15,52 @@ export interface Story {
 /** N is the size, X and Y are servers, V is a zxid, and L is a list of numbers. */
 const templates = {
   size: {
-    en: ["our ensemble has N members", "take N hosts", "we have N nodes"],
-    zh: ["一共N台机器", "现有N个节点", "部署了N台服务器"],
+    en: ["our ensemble has N servers", "N machines", "we have N nodes"],
+    zh: ["一共N台机器", "集群有N个节点", "部署了N台服务器"],
   },
   zxids: {
-    en: ["their zxids are, in turn, L", "the transaction ids in sequence are L", "they have the last zxids L"],
-    zh: ["各节点的zxid依次是L", "事务id按照编号依次为L", "最新的zxid先后是L"],
+    en: ["their zxids are L", "they have the last zxids L"],
+    zh: ["zxid依次是L", "事务id分别为L"],
   },
   zxid: {
-    en: ["X has the zxid V", "X has a zxid of V", "the zxid is V on X", "X has seen transaction V"],
-    zh: ["X的最大zxid为V", "X的zxid值是V", "X zxid为V"],
+    en: ["X has the zxid V", "X has a zxid of V", "the zxid of X is V"],
+    zh: ["X的zxid为V", "X zxid是V"],
   },
   leader: {
-    en: ["X acts as the leader", "master: X", "X is the primary and the rest are followers"],
-    zh: ["X充当主节点", "领导者是X", "X是leader，其他节点都是follower"],
+    en: ["X leads", "leader: X", "X is the leader and the rest are followers"],
+    zh: ["X担任主节点", "领导者是X", "X是leader，其他节点都是follower"],
   },
   startInTurn: {
-    en: ["they boot in the following order: L", "the startup order is L"],
-    zh: ["开机顺序为L", "按照L的次序启动"],
+    en: ["they boot in the order L", "the startup order is L"],
+    zh: ["启动顺序为L", "按照L的顺序启动"],
   },
   startTogether: {
-    en: ["all hosts boot simultaneously", "the entire ensemble comes up at the same time"],
-    zh: ["所有机器一起开机", "大家同时上线"],
+    en: ["all servers boot simultaneously", "the whole ensemble comes up at the same time"],
+    zh: ["所有机器一起启动", "同时启动"],
   },
   fail: {
-    en: ["stop X", "unplug X", "X loses power", "next, X is killed"],
-    zh: ["杀掉X", "X断电", "X死机了", "随后关闭X"],
+    en: ["stop X", "X goes down", "next, X is killed"],
+    zh: ["杀掉X", "X挂了", "随后关闭X"],
   },
   failLeader: {
-    en: ["stop the leader", "the primary is switched off"],
-    zh: ["干掉leader", "主节点停机了"],
+    en: ["stop the leader", "the leader is shut down"],
+    zh: ["停掉leader", "主节点停机了"],
   },
   failInTurn: {
-    en: ["X dies, then Y", "X and Y fail successively"],
-    zh: ["X与Y相继下线", "X、Y依次停机"],
+    en: ["X dies, then Y dies", "X dies, then Y", "X and Y fail one by one"],
+    zh: ["X和Y相继下线", "X、Y依次停机"],
   },
   restart: {
-    en: ["reboot X", "X returns"],
-    zh: ["X复活", "然后重新启动X"],
+    en: ["reboot X", "X comes back"],
+    zh: ["X恢复", "然后重新启动X"],
   },
   pause: {
-    en: ["X had a GC pause", "X freezes"],
-    zh: ["X假死", "X出现GC卡顿"],
+    en: ["X has a GC pause", "X freezes"],
+    zh: ["X卡住了", "X发生GC停顿"],
   },
   cutOff: {
-    en: ["X is disconnected", "X becomes unreachable"],
-    zh: ["X断网", "X被隔离"],
+    en: ["X is disconnected", "X is cut off from the others"],
+    zh: ["X与其他节点失联", "X被隔离"],
   },
   unknown: {
     en: ["X is painted green", "lightning strikes X"],
@@ -68,7 +68,7 @@ const templates = {
   },
 } as const;
 
-const names = { en: ["S#", "host #", "machine #"], zh: ["机器#", "#号", "zk#"] } as const;
+const names = { en: ["S#", "node #", "machine #"], zh: ["机器#", "#号", "zk#"] } as const;
 const joints = { en: [". ", ", ", ".\n"], zh: ["。", "，", "；"] } as const;
 
 type Slots = { readonly [slot in "N" | "X" | "Y" | "V"]?: number } & { readonly L?: readonly number[] };

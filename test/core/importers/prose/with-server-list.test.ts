@@ -2,137 +2,144 @@ import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { sampleEach } from "../../../support/tiers.ts";
 import { problemsOf, read } from "../../scenario/helpers.ts";
-import { list, plainScenario, scenarioWithCrash, scenarioWithLeader, table } from "./sample-texts.ts";
+import { flagsOf } from "../helpers.ts";
+import { simulate } from "../simulate-text.ts";
 
-sampleEach([
-  [`${list}. Which one is elected?`, plainScenario],
-  [`${list}\n\nWho wins?`, plainScenario],
-  ["S1(myid=1, zxid=8)，S2(myid=2, zxid=9)，S3(myid=3, zxid=9)，谁会成为 Leader？", plainScenario],
-  ["(1, 8), (2, 9), (3, 9): who becomes the new leader?", plainScenario],
-  ["| sid | zxid |\n|--|--|\n| 1 | 8 |\n| 2 | 9 |\n| 3 | 9 |\n\n最后哪台服务器当选？", plainScenario],
-  ["S1(1, 8)，S2(2, 9)，S3(3, 9) 是 Leader", scenarioWithLeader],
-  ["S1(1, 8)，S2(2, 9)，S3(3, 9) 为Leader。", scenarioWithLeader],
-  [`${list}. The leader is S3.`, scenarioWithLeader],
-  [`${list}. The leader was S3 and has just crashed. Which server is elected?`, scenarioWithCrash],
-  [`${list} leader. S3 crashes.`, scenarioWithCrash],
-  [`${list} was the leader`, scenarioWithCrash],
-  [`${list} is the leader, it crashes`, scenarioWithCrash],
-  [`${list}. S3 is the leader and fails. Who is next?`, scenarioWithCrash],
-  [`${list} leader. What happens if the leader dies?`, scenarioWithCrash],
-  ["sid,zxid,role\n1,8,follower\n2,9,follower\n3,9,leader\n\nThe leader crashes.", scenarioWithCrash],
-  [
-    "服务器1 (1, 8)，服务器2 (2, 9)，服务器3 (3, 9)，其中服务器3是Leader，突然宕机，请问谁是新的Leader？",
-    scenarioWithCrash,
-  ],
-  [`${list} leader. S3 crashes. Who leads?`, scenarioWithCrash],
-  // The number after "all" is no sid.
-  [`${list}. Note: all three start at the same time`, plainScenario],
-  [`${list}. All 3 start together.`, plainScenario],
-  // "It" refers to the server that was named last.
-  [`${list} leader. S2 crashes. After it crashes, who is the leader?`, `${scenarioWithLeader}steps: [{ fail: [2] }]`],
-  [`${list} leader. S3 and S1 both fail`, `${scenarioWithLeader}steps: [{ fail: [3, 1] }]`],
-  [`${list} leader. S1 fails. Then S3 fails.`, `${scenarioWithLeader}steps: [{ fail: [1] }, { fail: [3] }]`],
-  [`${list}. S2 is down, who wins?`, `${plainScenario}steps: [{ start: [1, 3] }]`],
-  // A server that has only a state is still part of the list.
-  ["S1 zxid=8\nS2 zxid=9\nS3 zxid=9 leader\nS4 zxid=9\nS5 down\nS3 crashes", undefined],
-])("a server list with sentences is read: %j", async (text, meant) => {
-  const whole =
-    "servers: [{ sid: 1, zxid: 8 }, { sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }, { sid: 4, zxid: 9 }, { sid: 5, zxid: 9, assumed: [zxid] }]\nleader: 3\nsteps: [{ fail: [5] }, { fail: [3] }]";
-  expect(await read(text, "-")).toEqual(await read(meant ?? whole));
-});
+const list = "S1 (1, 8), S2 (2, 9), S3 (3, 7)";
+const csv = "sid,zxid\n1,8\n2,9\n3,7\n";
+const ledCsv = "sid,zxid,role\n1,8,follower\n2,9,leader\n3,7,follower\n";
+const tables = [
+  csv,
+  csv.replaceAll(",", "\t"),
+  csv.replaceAll(",", " "),
+  "| sid | zxid |\n|--|--|\n| 1 | 8 |\n| 2 | 9 |\n| 3 | 7 |\n",
+  "sid,1,2,3\nzxid,8,9,7\n",
+];
+const html = `<table>${csv.replace(/(.+),(.+)\n/g, "<tr><td>$1<td>$2")}</table>`;
 
-sampleEach([
-  "What happens when S2 restarts?",
-  "Who wins if the network is split?",
-  "The leader crashes.",
-  "S3 explodes.",
-  "S3 is the leader and loses its rack.",
-  "Leader S3 sleeps.",
-  "S3 is the leader and explodes.",
-  "服务器3是leader，炸了。",
-  "Two of the servers crash.",
-  "S3 is the leader. S3 crashes. S3 is up. S2 crashes.",
-  Array.from({ length: 60 }, (_, at) => `server ${at + 1}`).join(" and "),
-])("a sentence that is not fully understood is rejected: %j", async (question) => {
-  expect(await problemsOf(`${list}. ${question}`, "f")).toHaveLength(1);
-});
-
-const fiveServerTable = `${table}| 4 | 7 |\n| 5 | 7 |\n`;
-
-sampleEach([
-  [`${table}\nServer 3 is an observer.`, 2],
-  [`Servers 2 and 3 crash. Who is elected?\n\n${fiveServerTable}`, 1],
-  [`服务器2和3宕机\n${table}`, null],
-  [`${table}\nThe leader, server 3, crashes.`, 2],
-  ["sid,zxid\n1,8\n2,9\n3,9\n服务器3是leader。leader宕机后谁当选？", 2],
-  [`${table}Server 3 starts last.`, 2],
-  [`${table}Server 3 is cut off from the others`, 2],
-  // Servers that are down count for the quorum even if the list omits them.
-  ["The ensemble has 5 servers; 3, 4 and 5 are down\nS1 (1, 8), S2 (2, 9)", null],
-  [`${table}集群共有5台服务器`, 3],
-  ["5台服务器：(3, 9), (4, 8), (5, 8)", 3],
-  ["Server 2 has failed: (1, 8), (2, 8), (3, 7)", 1],
-  [`${table}\nleader: 1`, 1],
-  [`${table}\nServer 4 was the leader and has crashed.`, 3],
-])("sentences next to a list affect the result: %j", async (stdin, leader) => {
-  const { out } = await run(["simulate", "-", "--json"], { stdin });
-  expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(leader);
-});
+/** Puts the line above and below a table, in each layout. */
+function placeAroundTables(line: string): string[] {
+  const texts = tables.flatMap((table) => [`${line}\n${table}`, `${table}${line}\n`, `${table}\n# ${line}\n`]);
+  return [...texts, `<h1>${line}</h1>${html}`, `${html}\n<p>${line}</p>`];
+}
 
 test.each([
-  "Server 3 explodes.",
-  "The rack of server 3 loses its power.",
-  "The network is down between them.",
-])("%j next to a table is rejected and quoted", async (sentence) => {
-  expect(await problemsOf(`${table}\n${sentence}`, "f")).toEqual([
-    expect.stringMatching(new RegExp(`^f:7:1: "${sentence}" is not understood; reword it`)),
-  ]);
+  ["S2 crashes.", "--servers 3 --zxid 8,9,7 --start 1+3"],
+  ["Servers start in the order 3, 1, 2.", "--servers 3 --zxid 8,9,7 --start 3,1,2"],
+  ["2号是leader，2号宕机", "--servers 3 --zxid 8,9,7 --leader 2 --fail 2"],
+  ["There are 5 servers", "--servers 5 --zxid 8,9,7,0,0 --start 1+2+3"],
+])("next to any table, the phrases %j are followed", async (line, flags) => {
+  for (const text of placeAroundTables(line)) expect(await flagsOf(text), text).toBe(flags);
 });
 
 sampleEach([
-  ["Server 1: zxid=8. Server 2: zxid=9. Server 3: zxid=9.", plainScenario],
-  ["Server 1 has zxid 8, server 2 has zxid 9, server 3 has zxid 9.", plainScenario],
-  ["服务器1的zxid是8，服务器2的zxid是9，服务器3的zxid是9。", plainScenario],
-  ["S1:8, S2:9, S3:9", plainScenario],
-  ["<zxid, myid>: (8, 1), (9, 2), (9, 3)", plainScenario],
-  ["(sid, zxid)\n(1, 8) [未当选]\n(2, 9)\n(3, 9) [当选为新Leader]", plainScenario],
-  ["Which vote wins, (3, 9) or (2, 9)?", "servers: [{ sid: 2, zxid: 9 }, { sid: 3, zxid: 9 }]"],
-  [
-    "group.1=1:2\ngroup.2=3\nweight.3=5\n",
-    "servers: [{ sid: 1, group: 1 }, { sid: 2, group: 1 }, { sid: 3, group: 2, weight: 5 }]\ntiming: { tickTime: 3000 }",
-  ],
-])("informal server lists are read: %j", async (text, meant) => {
-  expect(await read(text, "-")).toEqual(await read(meant));
-});
-
-test("three-number votes without a heading get a note about the assumed order", async () => {
-  const noted = async (stdin: string) => (await run(["simulate", "-"], { stdin })).err;
-  expect(await noted("(1, 8, 1), (1, 9, 2), (1, 9, 3)")).toContain("(1, 8, 1) is read as (epoch, zxid, sid).");
-  expect(await noted("S1 (1, 8, 2), S2 (2, 9, 2), S3 (3, 9, 2)")).toContain("is read as (sid, zxid, epoch).");
-  expect(await noted("(epoch, zxid, sid): (1, 8, 1), (1, 9, 2), (1, 9, 3)")).toBe("");
-});
-
-test("the error quotes the sentence that prevents a list from being read", async () => {
-  expect(await problemsOf(`${list}. Server 3 is a bit slow today.`, "f")).toEqual([
-    expect.stringMatching(/^f:1:34: "Server 3 is a bit slow today." is not understood/),
-  ]);
-});
-
-sampleEach([
-  "S3 wins the election and is the leader, S1 and S2 are followers.",
-  "S3 gets three votes and is elected as the leader, S1 and S2 follow.",
-  "选举结果：S3 成为 Leader，S1、S2 成为 Follower。",
-  "服务器3票数过半，于是它是 Leader，服务器1、2是 Follower。",
-  "The winner is S3.",
-])("servers named after the word leader do not become the leader: %s", async (outcome) => {
-  for (const text of [`${table}\n${outcome}`, `${list}. ${outcome}`]) {
-    const { out } = await run(["simulate", "-", "--json"], { stdin: text });
-    expect(JSON.parse(out.trim().split("\n").at(-1) ?? "").leader).toBe(3);
+  "Lab 7 cluster state",
+  "March 15 cluster outage",
+  "Leader crash",
+  "Lab 5 node failure",
+  "Rack 12 servers",
+  "实验5 节点故障",
+  "3月2号集群故障",
+  "Exported on Nov 4, 2024",
+  "zk3 got a new SSD in April.",
+  "2 nodes got new disks",
+  "State of our three-node ensemble",
+  "ZooKeeper 3.8 restart test",
+  "Startup order experiment",
+  "Exercise 2: zxid comparison",
+])("next to any table, %j changes nothing, and gets no advice about states", async (line) => {
+  const plain = await read(csv, "f");
+  for (const text of placeAroundTables(line)) {
+    expect(await read(text, "f"), text).toEqual(plain);
+    expect((await simulate(text)).err, text).not.toContain('"state"');
   }
 });
 
-test("an overlong line next to a table is rejected", async () => {
-  expect(await problemsOf(`${table}\n${"word ".repeat(300)}`, "f")).toEqual([
+sampleEach([
+  "Survivors of our seven-node ensemble",
+  "Failover drill with 5 nodes",
+  "５节点集群故障演练",
+  "集群规模为五",
+  "Two servers went down at noon",
+  "Booted as 3 > 1 > 2",
+  "They were started in reverse",
+  "All zxids are 5 by now",
+  "S3 has the highest zxid",
+  "S3 has been the leader since Monday",
+  "After S2 crashed",
+  "2号昨天宕机了",
+  "宕机：2",
+  "2 has crashed",
+  "The leader crashes twice.",
+  "Then the last one crashes.",
+])("next to any table, %j is refused, because it may change the result", async (line) => {
+  for (const text of placeAroundTables(line))
+    expect(await problemsOf(text, "f"), text).toEqual([expect.stringContaining(line)]);
+});
+
+test("a title gets a note only if it mentions a server or an event, and a remark always", async () => {
+  expect((await simulate(`Lab 7\n${csv}`)).err).toBe("");
+  expect((await simulate(`Leader crash\n${csv}`)).err).toContain('ignoring the title "Leader crash"');
+  expect((await simulate(`${csv}\nThe big one explodes.`)).err).toContain(
+    'ignoring the comment "The big one explodes."',
+  );
+});
+
+test("a role in a title names a server only if the table has a leader", async () => {
+  expect((await simulate(`After the leader crashed\n${csv}`)).leader).toBe(2);
+  expect((await simulate(`Leader宕机\n${csv}`)).leader).toBe(2);
+  expect((await simulate(`Leader crash\n${ledCsv}`)).leader).toBe(2);
+  expect((await simulate(`Leader宕机\n${ledCsv}`)).leader).toBe(1);
+  expect(await problemsOf(`After the leader crashed\n${ledCsv}`, "f")).toEqual([expect.stringMatching(/^f:1:1: /)]);
+});
+
+test.each([
+  "Two servers",
+  "S4 crashes",
+  "S1 has zxid 5",
+  "S1 is the leader",
+])("a title in phrases that contradicts the table is refused: %s", async (title) => {
+  expect(await problemsOf(`${title}\n${ledCsv}`, "f")).toEqual([expect.stringMatching(`^f:1:1: "${title}" `)]);
+});
+
+test("a sentence adds to the servers that the table marks as down", async () => {
+  const table = "sid,zxid,state\n1,1,up\n2,2,up\n3,3,up\n4,4,up\n5,5,down\n";
+  expect((await simulate(`${table}S4 is down.`)).leader).toBe(3);
+});
+
+sampleEach([
+  [`${list}. Which one is elected?`, 2],
+  [`${list}. S2 is the leader and fails. Who wins?`, 1],
+  [`${list}\n2号宕机`, 1],
+  ["S1 (1, 8), S2 (2, 9) leader, S3 (3, 7). The leader crashes.", 1],
+  ["(1, 8), (2, 9), (3, 7)\nS2 is down.", 1],
+  ["5台服务器：(3, 9), (4, 8), (5, 8)", 3],
+  ["The ensemble has 5 servers; 3, 4 and 5 are down\nS1 (1, 8), S2 (2, 9)", null],
+  ["Server 1 has zxid 8, server 2 has zxid 9, server 3 has zxid 9.", 3],
+  ["Server 1 is down. Who wins?\n```\nsid,zxid\n1,9\n2,8\n3,8\n```", 3],
+])("a list with sentences is read: %j", async (text, leader) => {
+  expect((await simulate(text)).leader).toBe(leader);
+});
+
+sampleEach([
+  `${list}. Server 2 crashes twice.`,
+  `After S2 crashed\n${list}`,
+  `Kill ${list}`,
+  "停掉服务器1 (1, 8)，服务器2 (2, 7)，服务器3 (3, 7)",
+  "sid,zxid\n1,8\nS2 or S4,9\n3,7",
+])("words in a list that may change the result are refused: %j", async (text) => {
+  expect(await problemsOf(text, "f")).toHaveLength(1);
+});
+
+test("the note shows no command if flags cannot express the list", async () => {
+  const stdin = "sid,zxid,group,weight\n1,8,1,1\n2,9,1,2\n3,9,1,1\nS3 is the leader. S3 crashes.";
+  const { err } = await run(["simulate", "-"], { stdin });
+  expect(err).toContain("the sentences beside your list of servers add these flags to it: --leader 3 --fail 3\n");
+  expect(err).not.toContain("understood as");
+});
+
+test("an overlong line next to a table is refused", async () => {
+  expect(await problemsOf(`${csv}\n${"word ".repeat(300)}`, "f")).toEqual([
     expect.stringContaining("more than 1000 characters"),
   ]);
 });
