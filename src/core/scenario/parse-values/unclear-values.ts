@@ -34,9 +34,8 @@ export function findUnclearValue(
   const column = matchColumnName(heading)?.column;
   if (!isWholeName(heading) || new Set(cells).size < 2) return undefined;
 
-  const findFirst = (answers: readonly unknown[], question: "isDown" | "role", words: readonly string[]) => {
-    const isOpen = (status: ReportedStatus = {}) => !status.isDown && status[question] === undefined;
-    const row = cells.findIndex((text, at) => !answers[at] && !isUnknown(text) && isOpen(statuses[at]));
+  const findFirst = (answers: readonly unknown[], words: readonly string[], isSettled: IsSettled) => {
+    const row = cells.findIndex((text, at) => !answers[at] && !isUnknown(text) && !isSettled(statuses[at] ?? {}));
     const fault: ErrorCode = ["expected", ["oneOf", words], ["written", quote(cells[row] ?? "")]];
     return row === -1 ? undefined : { row, fault };
   };
@@ -44,18 +43,26 @@ export function findUnclearValue(
   if (isFailureColumn(column)) {
     if (areMeasurements(column, cells)) return undefined;
     const answers = readFailureColumn(column, cells).map(({ value }) => value);
-    return findFirst(answers, "isDown", ["yes", "no"]);
+    // A column that is read can overrule the state "up", so an odd cell in it matters even then.
+    const isRead = answers.some((answer) => answer !== undefined);
+    return findFirst(answers, ["yes", "no"], isRead ? isDown : isUpOrDown);
   }
   if (column === "role" || column === "type") {
     const states = cells.map(parseStatusWords);
-    if (/stat|[状狀][态態]/i.test(heading)) return findFirst(states, "isDown", statusWords);
+    if (/stat|[状狀][态態]/i.test(heading)) return findFirst(states, statusWords, isUpOrDown);
     // A machine has a type and a role too, such as "vm" or "worker".
-    return states.some((state) => state !== undefined) ? findFirst(states, "role", statusWords) : undefined;
+    return states.some((state) => state !== undefined) ? findFirst(states, statusWords, hasRoleOrIsDown) : undefined;
   }
   if (!isStatusColumn(column) || areVotes(cells)) return undefined;
   const answers = cells.map((text) => parseStatusCell(column, text));
-  return findFirst(answers, "role", ["yes", "no"]);
+  return findFirst(answers, ["yes", "no"], hasRoleOrIsDown);
 }
+
+type IsSettled = (status: ReportedStatus) => boolean;
+
+const isDown: IsSettled = (status) => status.isDown === true;
+const isUpOrDown: IsSettled = (status) => status.isDown !== undefined;
+const hasRoleOrIsDown: IsSettled = (status) => status.role !== undefined || isDown(status);
 
 /** Counts of crashes, or uptimes. But under "failed", a date or a time may say when the server went down. */
 function areMeasurements(column: FailureColumn, cells: readonly string[]): boolean {

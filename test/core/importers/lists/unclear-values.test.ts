@@ -50,6 +50,11 @@ test.each([
   expect(await problemsOf(table(heading, cells.split(",")), "f")).toEqual([expect.stringContaining(problem)]);
 });
 
+test("the state up does not excuse an odd cell in a column that is read", async () => {
+  const text = table("state,alive", ["up,yes", "up,yes", "up,nope"]);
+  expect(await problemsOf(text, "f")).toEqual([expect.stringContaining('alive: expected yes or no, found "nope"')]);
+});
+
 test("a second field of states is refused too", async () => {
   const text = json("status", ["ok", "ok", "NotReady"], { role: "follower" });
   expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/servers\[2\]\.status: .*"NotReady"/)]);
