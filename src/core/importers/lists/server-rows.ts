@@ -25,13 +25,21 @@ const averageLabel = /^(?:average|mean|平均)[:：]?$/i;
 /** Such as `epoch: 3`. */
 const setting = /^[\w-]+\s*[:=]/;
 
-/** Drops totals and lines of text. Reports a second table, or else each setting: the user expects it to have an effect. */
+/** Such as `4;9` or `4 9` among rows with commas. */
+const otherwiseSeparated = /^[^\s;|；]+(?:\s*[;|；\t]\s*\d|\s+\d\w*$)/;
+
+/** The user expects a setting or a row to have an effect. */
+function mayBeData({ text }: Cell): boolean {
+  return setting.test(text) || (startsWithSid(text) && otherwiseSeparated.test(text));
+}
+
+/** Drops totals and lines of text. Reports a second table, or else each line that may be data. */
 export function keepServerRows(table: Table, report: ReportCell): Table {
   const { header, rows } = table;
   const sidIndex = findSidColumn(header);
   const serverRows: Row[] = [];
   const sids: number[] = [];
-  const settings: Cell[] = [];
+  const misfits: Cell[] = [];
   const skipped: UnreadText[] = [];
   for (const row of rows) {
     const [firstCell] = row.cells;
@@ -45,11 +53,11 @@ export function keepServerRows(table: Table, report: ReportCell): Table {
     if (isRow && !isTotal) {
       serverRows.push(row);
       sids.push(parseSid(sidText) ?? 0);
-    } else if (!isTotal && firstCell && setting.test(firstCell.text)) settings.push(firstCell);
+    } else if (!isTotal && firstCell && mayBeData(firstCell)) misfits.push(firstCell);
     else if (startsWithSid(isRow ? sidText : cellText(row, 0)))
       skipped.push({ kind: "row", text: row.cells.map(({ text }) => text).join(", ") });
   }
-  for (const cell of settings) report(cell, unexpectedCellError(cell));
+  for (const cell of misfits) report(cell, unexpectedCellError(cell));
   return { ...table, rows: serverRows, skipped };
 }
 

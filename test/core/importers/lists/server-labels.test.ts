@@ -102,7 +102,6 @@ test.each([
   ["rack,sid,zxid\na,1,8\nb,2,9\nc,4,7\nTotal,3,24", 2, 'the row "Total, 3, 24"'],
   ["rack,sid,zxid\na,1,8\nb,2,9\nc,3,7\nTotal,6,24", 2, 'the row "Total, 6, 24"'],
   ["rack,sid,zxid\na,1,8\nb,2,9\nc,3,7\nAverage,2,8", 2, 'the row "Average, 2, 8"'],
-  ["sid,zxid\n1,8\n2,9\n3,7\n4;10", 2, 'the row "4;10"'],
 ])("%j elects S%i, with a note on %s", async (table, leader, quoted) => {
   expect(await simulate(table)).toMatchObject({ leader, note: expect.stringContaining(quoted) });
 });
