@@ -1,33 +1,38 @@
-/** A column of start order is not simulated, but a note gives the same order as a flag. */
+/** Reads a column of start order. `plan/start-order.ts` turns it into steps. */
 
-import { groupBy } from "../../lists.ts";
-import type { ImportNotice } from "../../scenario/model/import-notice.ts";
+import type { StartOrder } from "../../scenario/model/initial-states.ts";
 import { sidFromName } from "../../scenario/model/server-names.ts";
+import { isUnknown } from "../../scenario/parse-values/cell-values.ts";
 import { splitRemark } from "../../scenario/parse-values/labels.ts";
 import type { ParsedServer } from "../../scenario/parse-values/server-fields.ts";
-import { cellText, listCells, type Table } from "./table.ts";
+import { listCells, type Table } from "./table.ts";
+
+const startOrderName =
+  /^(?:(?:start(?:ing|[ -]?up)?|boot|launch)[ _-]?(?:order|seq(?:uence)?)|[启啟][动動]的?[顺順次]序)$/i;
+/** Such a column may also number the rows, or rank the servers. */
+const vagueOrderName = /^(?:order|[顺順次]序)$/i;
 
 export function isStartOrderName(heading: string): boolean {
-  return /^(?:(?:start(?:ing|[ -]?up)?|boot|launch)[ _-]?(?:order|seq(?:uence)?)|order|(?:[启啟][动動]的?)?[顺順次]序)$/i.test(
-    heading,
-  );
+  return startOrderName.test(heading) || vagueOrderName.test(heading);
 }
 
-/** Gives no order unless each server that is not down has a place in it. */
-export function findStartOrder(table: Table, servers: readonly ParsedServer[]): ImportNotice[] {
-  const index = table.header.cells.findIndex(({ text }) => isStartOrderName(text));
-  if (index === -1) return [];
-  const places = listCells(table, index).map(parsePlace);
-  const starts = servers.flatMap(({ server, status }, row) =>
-    status.isDown ? [] : { sid: server["sid"], place: Number(places[row]) },
-  );
-  if (starts.some(({ place }) => Number.isNaN(place))) return [];
-  const groups = groupBy(
-    starts.toSorted((a, b) => a.place - b.place),
-    ({ place }) => String(place),
-  );
-  const order = groups.map((group) => group.map(({ sid }) => sid).join("+")).join();
-  return [{ kind: "start-column", name: cellText(table.header, index), order }];
+/** Undefined if no column puts one server before another. */
+export function findStartOrder(table: Table, servers: readonly ParsedServer[], file: string): StartOrder | undefined {
+  const headings = table.header.cells;
+  const heading =
+    headings.find(({ text }) => startOrderName.test(text)) ?? headings.find(({ text }) => vagueOrderName.test(text));
+  if (!heading) return undefined;
+  const cells = listCells(table, headings.indexOf(heading));
+  if (new Set(cells).size < 2 || cells.every(isUnknown)) return undefined;
+
+  const places = new Map<number, number>();
+  for (const [row, cell] of cells.entries()) {
+    const place = parsePlace(cell);
+    if (place !== undefined) places.set(Number(servers[row]?.server["sid"]), Number(place));
+  }
+  const isVague = vagueOrderName.test(heading.text);
+  if (isVague && places.size === 0) return undefined;
+  return { heading: heading.text, location: { file, line: heading.line, column: heading.column }, isVague, places };
 }
 
 /** `2`, `2nd` or `第二个`, but not the server `S2`. */

@@ -32,7 +32,7 @@ export function describePlan(plan: Plan): PlannedDescription {
     data: steps.length > 0 ? { ...data, steps: steps.map(({ fields }) => fields) } : description.data,
     plan: { steps, setup, states: scenario.states },
     describesFailure: description.describesFailure === true && setup.length === 0,
-    ...(states && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
+    ...((states || setup.length > 0) && !("steps" in data) && { implied: [...(description.implied ?? []), "steps"] }),
     place: (path, key) => (path[0] === "steps" ? locateStep(plan, path, key) : description.place(path, key)),
   };
 }

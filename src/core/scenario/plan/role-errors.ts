@@ -9,7 +9,7 @@ import type { Cluster } from "../model/cluster.ts";
 import type { PlannedDescription } from "../model/description.ts";
 import { maxRoleSteps } from "../model/limits.ts";
 import { isAboutStopped, type Role } from "../model/roles.ts";
-import { namesRole, type WrittenStep } from "../model/written-step.ts";
+import { namesRole, targetsOf, type WrittenStep } from "../model/written-step.ts";
 import { describePlan, type Plan } from "./plan.ts";
 
 /** The scenario, ready to run until a step that names a role. That step is `index` in the plan, and `clusterIndex` in the cluster. */
@@ -72,7 +72,7 @@ function findFailedLeaders({ plan, index, cluster }: Run): number[] {
   }
   // A container that never starts has not crashed.
   if (scenario.states.containers || first?.kind !== "start") return [];
-  return servers.map(({ sid }) => sid).filter((sid) => !first.targets.includes(sid));
+  return servers.map(({ sid }) => sid).filter((sid) => !targetsOf(setup).includes(sid));
 }
 
 export function refuseNoMatch(role: Role, step: WrittenStep, run: Run): never {

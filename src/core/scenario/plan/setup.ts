@@ -3,7 +3,7 @@
  *
  *   The table has   The setup
  *   a leader        crashes the servers that are down, and then starts those that are LOOKING
- *   no leader       starts the servers that are up
+ *   no leader       starts the servers that are up, in the table's order if it has one
  *
  * With `--start 2` and the states "follower, down, leader", there is no setup: S2 is simply off until then.
  * With "down, down, leader", the leader has no quorum, so S1 and S2 crash first, and S2 then restarts.
@@ -16,6 +16,7 @@ import type { FirstStarts } from "./first-starts.ts";
 import { startPodsInOrder } from "./pods.ts";
 import { areAllCrashedBySteps, isCrashedBySteps } from "./repeated-crashes.ts";
 import { type Scenario, withoutListedDown } from "./scenario.ts";
+import { startInOrder } from "./start-order.ts";
 
 export function planSetup(scenario: Scenario, firstStarts: FirstStarts): WrittenStep[] {
   if (scenario.leader !== null) return setUpUnderLeader(scenario, firstStarts);
@@ -51,15 +52,16 @@ function mustCrashBeforeStart(scenario: Scenario, firstStarts: FirstStarts): boo
 }
 
 function startServersThatAreUp(scenario: Scenario, firstStarts: FirstStarts): WrittenStep[] {
-  const { up } = scenario.states;
-  // No server is marked as down, so all start together by default.
-  if (!up) return [];
-  const down = scenario.sids.filter((sid) => !up.includes(sid));
-  // All start together too, and the user's steps then crash those that are down.
-  if (areAllCrashedBySteps(down, scenario)) return [];
+  const { sids, states, startOrder } = scenario;
+  const { up = sids } = states;
+  const down = sids.filter((sid) => !up.includes(sid));
+  // All servers start if none is marked as down, or if the user's steps then crash those that are.
+  const startsAll = !states.up || areAllCrashedBySteps(down, scenario);
+  // By default they start together, which needs no step.
+  if (startsAll && !startOrder) return [];
 
-  const starting = withoutListedDown(up, scenario);
-  if (starting.length > 0) return [createFirstStart(starting)];
+  const starting = withoutListedDown(startsAll ? sids : up, scenario);
+  if (starting.length > 0) return startOrder ? startInOrder(starting, startOrder) : [createFirstStart(starting)];
   // Every server is down. Unless the user's steps can start some, an empty `start` lets validation report that.
   const hasStepsInFile = scenario.steps[0]?.indexInFile !== undefined;
   return hasStepsInFile || firstStarts.servers.length > 0 ? [] : [createFirstStart([])];

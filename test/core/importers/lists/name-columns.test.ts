@@ -1,5 +1,4 @@
 import { describe, expect, test } from "vitest";
-import { run } from "../../../cli/fake-io.ts";
 import { sampleEach } from "../../../support/tiers.ts";
 import { formatSteps, problemsOf, read } from "../../scenario/helpers.ts";
 import { notesOf, yaml } from "./plain-table.ts";
@@ -137,21 +136,6 @@ describe("the note on an ignored column", () => {
   sampleEach(["Port", "client port", "选举端口"])("is left out for the numbers under %s", async (heading) => {
     expect(await simulate(withColumn(heading, "2181", "-"))).toEqual({ leader: 3, note: "" });
     expect((await simulate(withColumn(heading, "2181", "down"))).note).toContain("S3 runs");
-  });
-
-  sampleEach([
-    ["服务器,启动顺序\n1,第二\n2,第一\n3,第三", "2,1,3", 2],
-    ["Name,Start order\nS1,2\nS2,10\nS3,1", "3,1,2", 3],
-    ["sid,zxid,start order\n2,8,3\n4,8,1\n6,8,2", "4,6,2", 6],
-    ["sid,boot order,state\n1,1st,up\n2,1st,up\n3,2nd,up\n4,3rd,up\n5,-,down", "1+2,3,4", 3],
-  ])("of %j suggests --start %s", async (table, order, leader) => {
-    const { err } = await run(["simulate", "-"], { stdin: table });
-    expect(err.match(/--start .*/g)).toEqual([`--start ${order}`]);
-    expect(await simulate(table, "--start", order)).toEqual({ leader, note: "" });
-  });
-
-  test("suggests no order that would leave a running server off", async () => {
-    expect((await simulate(withColumn("start order", "1", ""))).note).toContain('"start order". If');
   });
 });
 

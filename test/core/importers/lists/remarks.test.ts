@@ -54,7 +54,6 @@ sampleEach([
   [table("disks (failed)", "0", "0", "1"), "disks (failed)"],
   [table("term (years)", "3", "1", "1"), "term (years)"],
   [table("周期", "每天", "每天", "每周"), "周期"],
-  [table("start order", "early", "late", "late"), "start order"],
   [table("election", "loses", "loses", "wins"), "election"],
   [table("last zxid", "1", "2", "1"), "last zxid"],
   ...["crashed at noon", "survived the crash", "断电", "up (leader down)", "crashed, now leader"].flatMap((note) => [
