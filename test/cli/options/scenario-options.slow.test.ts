@@ -89,8 +89,8 @@ test("zxids written as sid:zxid are read as epoch:counter, and a note shows the 
   expect((await simulateAndParse("--servers", "2", "--zxid", "1:9,1:9")).err).toBe("");
 });
 
-test("a hexadecimal zxid without its prefix is read as decimal, and a note says so", async () => {
-  const { err } = await simulateAndParse("--servers", "3", "--zxid", "0x100000008,0x100000008,200000001");
+test("zxids that all lack the prefix 0x are read as decimal, and a note says so", async () => {
+  const { err } = await simulateAndParse("--servers", "3", "--zxid", "200000001,100000008,100000008");
   expect(err).toBe(
     "zk-elect: note: the zxid 200000001 is read as decimal; if it is hexadecimal, as in the names of transaction log files, write 0x200000001\n",
   );
