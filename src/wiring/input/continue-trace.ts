@@ -1,9 +1,11 @@
 /** `simulate --json | explain --then …`: the header of a simulated trace is the scenario that the new steps continue. */
 
 import { InputError, type LocatedError } from "../../core/errors/input-error.ts";
-import type { ScenarioFlags } from "../../core/scenario/flags/apply-flags.ts";
+import { quote } from "../../core/errors/quote-value.ts";
+import type { ScenarioFlags, StepFlag } from "../../core/scenario/flags/apply-flags.ts";
 import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
 import type { Description } from "../../core/scenario/model/description.ts";
+import { findGuessedSids } from "../../core/scenario/model/given-names.ts";
 import { describeTracedScenario } from "../../core/simulation/trace-header.ts";
 import { consumeTrace } from "../../core/trace/consume-trace.ts";
 import type { Header } from "../../core/trace/format/events.ts";
@@ -28,8 +30,18 @@ export async function readTraceToContinue(
   });
   if (header?.source !== "simulation") throw new InputError([{ path: "--then", fault: ["onlySimulated"] }]);
   if (cut) throw new InputError([{ file: name, line: last, fault: ["cutBeforeThen"] }]);
+  refuseHostNames(laterSteps ?? []);
   // The user did not write the steps, and a header lists the other fields even at their defaults. So they get no notes.
   return { ...describeTracedScenario(header, name), implied: ["steps", ...defaultedFields] };
+}
+
+/** The traced run may have called another server `zk-2` than the one with sid 2. */
+function refuseHostNames(steps: readonly StepFlag[]): void {
+  const errors = steps.flatMap(({ flag, text }): LocatedError | [] => {
+    const [guessed] = findGuessedSids([text])[0]?.servers ?? [];
+    return guessed ? { path: `--${flag}`, fault: ["nameAfterTrace", quote(guessed.name)] } : [];
+  });
+  if (errors.length > 0) throw new InputError(errors);
 }
 
 /** A trace or a log has already happened, so no flag can change it. */

@@ -167,6 +167,15 @@ describe("a trace takes --then", () => {
     );
   });
 
+  test("a host name is refused, because the trace does not say which server has it", async () => {
+    const trace = await saved("named.yaml");
+    for (const name of ["simulate", "explain"]) {
+      const { code, err } = await onTrace(trace, `${name} t --then --fail zk-2`);
+      expect([code, err]).toEqual([2, expect.stringMatching(/--fail: .*"zk-2"/)]);
+    }
+    expect((await onTrace(trace, "simulate t --then --fail S3 --partition server1/2")).code).toBe(0);
+  });
+
   test("it may come through a pipe, and gets no note about steps that the user did not write", async () => {
     const stdin = await saved("--servers 3");
     const { out, err } = await run(["explain", "--then", "--fail", "leader", "--brief"], { stdin });
