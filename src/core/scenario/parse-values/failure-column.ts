@@ -41,7 +41,7 @@ export function saysWhoFailed(column: FailureColumn, cells: readonly string[]): 
 
 export function readFailureColumn(column: FailureColumn, cells: readonly string[]): Answer[] {
   if (hasUnclearAliveMarks(column, cells))
-    return cells.map((text) => (text === "" ? { value: undefined } : leaveUnread(text, "yesOrNo")));
+    return cells.map((text) => (text === "" ? { value: undefined } : leaveUnread(text, "unknown")));
   const answers = cells.map((cell) => splitCell(column, cell).answer);
   const emptyCell = column === "isUp" ? readEmptyUnderAlive(answers) : { value: undefined };
   const markDoubt = findMarkDoubt(answers);
@@ -51,7 +51,7 @@ export function readFailureColumn(column: FailureColumn, cells: readonly string[
     let value = answer;
     if (column === "isDown" && isMark(answer)) {
       const isPlainTick = answer === tick && markDoubt !== "mixedMarks";
-      if (markDoubt && !isPlainTick) return leaveUnread(text, markDoubt);
+      if (markDoubt && !isPlainTick) return leaveUnread(text, "unknown");
       if (failureMark.test(answer)) value = "yes";
     }
     const isDown = meansDown(column, value);
@@ -106,7 +106,7 @@ export function isMark(text: string): boolean {
 }
 
 /** Under "failed", a mark means yes only if it is what sets some servers apart. A cross can also mean no. */
-function findMarkDoubt(answers: readonly string[]): CellDoubt | undefined {
+function findMarkDoubt(answers: readonly string[]): "mixedMarks" | "markBesideYes" | "yesOrNo" | undefined {
   const marks = new Set(answers.filter(isMark));
   // Next to ticks, a star is a placeholder or a footnote.
   if (marks.has(tick)) marks.delete("*");

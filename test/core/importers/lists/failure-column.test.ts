@@ -69,7 +69,7 @@ sampleEach([
   ["failed", "no,no,yes (disk)", "1,2", '"yes (disk)" under "failed" is taken to mean that S3 is down'],
   ["failed", "no (fixed),,yes", "1,2", '"no (fixed)" under "failed" is taken to mean that S1 is up'],
   ["failed", "n/a,n/a,yes", "1,2", '"n/a" under "failed" is not understood, so that column does not mark S1 and S2'],
-  ["failed", "×,×,×", "1,2,3", '"×" under "failed" could mean yes or no'],
+  ["failed", "×,×,×", "1,2,3", '"×" under "failed" is not understood'],
   ["online", "yes,no,", "1,3", 'an empty cell under "online" is unclear because other cells say no'],
 ])("%s: %s starts %s, and one note says why", async (name, cells, started, note) => {
   const stdin = csv(name, cells.split(","));
