@@ -103,6 +103,12 @@ describe("a column with an unknown heading", () => {
     expect((await simulate(tableWith("state"))).leader).toBe(1);
   });
 
+  test("is refused next to states that are only roles, and the suggested name is free", async () => {
+    const tableWith = (name: string) => withColumn(`state,${name}`, "follower,ok", "follower,unreachable");
+    expect((await simulate(tableWith("health"))).note).toContain("rename the column to status");
+    expect(await simulate(tableWith("status"))).toEqual({ leader: 1, note: "" });
+  });
+
   test.each(["-", "N/A", "Off", "up", "slow disk"])("is harmless if it says %s", async (cell) => {
     expect((await simulate(withColumn("etat", "up", cell))).leader).toBe(3);
   });
