@@ -163,7 +163,7 @@ test("a counter next to a zxid, and a leader's sid on a server, are refused", as
 test("a comment on a server is ignored with a note, and its host is a name", async () => {
   const files = { "a.yaml": "servers: [{ host: a, sid: 1 }, { host: b, sid: 2, comment: new }]" };
   expect((await run(["simulate", "a.yaml"], { files })).err).toBe(
-    'zk-elect: note: ignoring the text "new" under "comment". If a server is down, write "down" in a column or field named "state"\n',
+    'zk-elect: note: ignoring the text under "comment" for S2. If a server is down, write "down" in a column or field named "state"\n',
   );
   expect(await problemsOf("servers: [{ sid: 1, id: 2 }]", "f")).toEqual([
     'f:1:25: servers[0].id: field "sid" is given twice',

@@ -73,7 +73,7 @@ describe("a cell", () => {
       ["epoch", "2", "the epoch of S3 is not given; assuming 2"],
       ["state", "up", "S3 runs"],
       ["Node state", "up", "S3 runs"],
-      ["voting", "yes", `"${unknown}" under "voting"`],
+      ["voting", "yes", 'under "voting" for S3'],
     ] as const) {
       expect(await simulate(withColumn(heading, others, unknown))).toEqual({
         leader: 3,

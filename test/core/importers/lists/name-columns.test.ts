@@ -136,7 +136,7 @@ describe("the note on an ignored column", () => {
   });
 
   test("does not take a note about the leader for one about the server", async () => {
-    expect((await simulate(withColumn("notes", "leader crashed", ""))).note).toContain('"notes". If');
+    expect((await simulate(withColumn("notes", "leader crashed", ""))).note).toContain('"notes" for S1 and S2. If');
   });
 
   sampleEach(["Port", "client port", "选举端口"])("is left out for the numbers under %s", async (heading) => {

@@ -89,7 +89,7 @@ test("unrelated columns are ignored, with a note", async () => {
   const { out, err } = await run(["simulate", "a.csv"], { files });
   expect(out).toBe((await run(["simulate", "b.csv"], { files })).out);
   expect(err).toBe(
-    'zk-elect: note: ignoring the column or field "rack"; the text "old" under "Remarks". If a server is down, write "down" in a column or field named "state"\n',
+    'zk-elect: note: ignoring the column or field "rack"; the text under "Remarks" for S1. If a server is down, write "down" in a column or field named "state"\n',
   );
 });
 

@@ -57,10 +57,10 @@ sampleEach([
   [table("election", "loses", "loses", "wins"), "election"],
   [table("last zxid", "1", "2", "1"), "last zxid"],
   ...["crashed at noon", "survived the crash", "断电", "up (leader down)", "crashed, now leader"].flatMap((note) => [
-    [table("notes", "", "", `"${note}"`), note],
-    [servers(`comment: "${note}"`), note],
+    [table("notes", "", "", `"${note}"`), "notes"],
+    [servers(`comment: "${note}"`), "comment"],
   ]),
-  [table("notes", "leader is down", "leader is down", ""), "leader is down"],
+  [table("notes", "leader is down", "leader is down", ""), "notes"],
   [table("notes", "off", "off", "off"), "off"],
   ...["## 非第一次启动", "# restart test", "# The leader crashes", "// S3 caught fire", "Drill 2: restart test"].map(
     (title) => [`${title}\n${plain}`, title],
@@ -76,16 +76,33 @@ sampleEach([
   }
 });
 
-test("the note quotes an unread cell even if other cells of its column were read", async () => {
+test("the note names an unread cell even if other cells of its column were read", async () => {
   const stdin = "# restart test\nsid,zxid,rack,notes\n1,8,a,\n2,8,a,-\n3,8,b,\n4,8,b,crashed\n5,8,c,OOM\n";
   expect((await run(["simulate", "-"], { stdin })).err).toBe(
-    'zk-elect: note: ignoring the title "# restart test"; the column or field "rack"; the text "OOM" under "notes". If a server is down, write "down" in a column or field named "state"\n',
+    'zk-elect: note: ignoring the title "# restart test"; the column or field "rack"; the text under "notes" for S5. If a server is down, write "down" in a column or field named "state"\n',
   );
 });
 
-test("the note quotes only the first seven cells", async () => {
+test("the note names only the first seven rows", async () => {
   const stdin = `sid,zxid,notes\n${[1, 2, 3, 4, 5, 6, 7, 8, 9].map((sid) => `${sid},8,rack ${sid}`).join("\n")}`;
-  expect((await run(["simulate", "-"], { stdin })).err).toContain('"rack 7" and 2 more under "notes"');
+  expect((await run(["simulate", "-"], { stdin })).err).toContain(
+    'under "notes" for S1, S2, S3, S4, S5, S6, S7 and 2 more',
+  );
+});
+
+test.each([
+  ...["remark", "备注", "password", "port"].map((name) => table(name, "admin/Hunter2", "", "")),
+  table("notes", "", "", "down (admin/Hunter2)"),
+  table("state,disk", "up,ok", "up,ok", "up,down (admin/Hunter2)"),
+  "sid,1,2,3\nzxid,8,8,9\nnotes,admin/Hunter2,,\n",
+  servers("comment: admin/Hunter2"),
+  "servers: 3\ndescription: admin/Hunter2",
+])("the ignored text in %j is not printed", async (stdin) => {
+  for (const lang of ["en", "zh-CN"]) {
+    const { code, out, err } = await run(["simulate", "-", "--lang", lang], { stdin });
+    expect([code, err]).toEqual([0, expect.stringContaining('"state"')]);
+    expect(out + err).not.toContain("Hunter2");
+  }
 });
 
 test.each([
@@ -107,14 +124,14 @@ sampleEach([
   ["--start", plain, "--start 3,2,1", "notes", ["", "", "down"]],
   ["--start", plain, "--start 1,2", "notes", ["", "", "leader crashed"]],
   ["--observers", plain, "--observers 3", "notes", ["", "", "leader crashed"]],
-])("a remark that contradicts %s is only quoted: %j %s, %s %j", async (_, text, flags, name, cells) => {
+])("a remark that contradicts %s is ignored: %j %s, %s %j", async (_, text, flags, name, cells) => {
   const added = [name, ...cells];
   const stdin = text.replace(/\n/g, () => `,${added.shift()}\n`);
   const argv = ["simulate", "-", "--json", ...(flags ? flags.split(" ") : [])];
   const expected = await run(argv, { stdin: text });
   const { code, out, err } = await run(argv, { stdin });
   expect([code, out]).toEqual([0, expected.out]);
-  expect(err).toContain(`"${name === "notes" ? cells.join("") : name}"`);
+  expect(err).toContain(`"${name}"`);
 });
 
 sampleEach([
@@ -123,16 +140,16 @@ sampleEach([
   ["looking", "leader: 1\nfail: 1"],
   ["leader crashed", "steps: [start: [1, 2, 3]]"],
   ["down", "steps: [start: [1, 2, 3]]"],
-])("the note %j is only quoted next to %j", async (note, rest) => {
+])("the note %j is ignored next to %j", async (note, rest) => {
   const stdin = `${servers(`note: ${note}`)}\n${rest}`;
   expect(await read(stdin)).toEqual(await read(`${servers("")}\n${rest}`));
-  expect((await run(["simulate", "-"], { stdin })).err).toContain(`"${note}" under "note"`);
+  expect((await run(["simulate", "-"], { stdin })).err).toContain('under "note" for S3');
 });
 
 test("without a leader, steps that fail one of two marked servers overrule the other note", async () => {
   const stdin = table("notes", "dead", "", "crashed");
   expect(await simulate(stdin, "--fail 3")).toEqual(await simulate(plain, "--fail 3"));
-  expect((await run(["simulate", "-", "--fail", "3"], { stdin })).err).toContain('"dead" under "notes"');
+  expect((await run(["simulate", "-", "--fail", "3"], { stdin })).err).toContain('under "notes" for S1');
   const yaml = servers("note: crashed").replace("sid: 1,", "sid: 1, note: dead,");
   expect(await read(`${yaml}\nfail: 3`)).toEqual(await read(`${servers("")}\nfail: 3`));
 });

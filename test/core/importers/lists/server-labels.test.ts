@@ -90,7 +90,7 @@ test.each([
   [",sid,zxid\n,1,8\n,2,8\nx,3,9", 3, '"x"'],
   [",zk1,zk2,zk3\nmyid,3,2,1\nzxid,9,8,8", 3, "zk1 and zk3 are called S3 and S1"],
   ["node,myid,zxid\n0,1,9\n1,2,8\n2,3,8", 1, "0, 1 and 2 are called S1, S2 and S3"],
-  ["role,primary,backup,backup\nsid,1,2,3\nzxid,9,8,8", 1, "primary"],
+  ["role,primary,backup,backup\nsid,1,2,3\nzxid,9,8,8", 1, 'under "role"'],
   ["cpu,4,4,8\nsid,1,2,3\nstate,up,up,down", 2, '"cpu"'],
   ["host,myid,release\na,1,3.8.4\nb,2,3.8.4\nc,3,3.9.2", 3, '"release"'],
   ["host,myid,cpu\na,1,4\nb,2,4\nc,3,4", 3, '"cpu"'],
