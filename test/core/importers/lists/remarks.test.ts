@@ -188,7 +188,8 @@ slowTest("no notes make a valid scenario invalid", async () => {
   await fc.assert(
     fc.asyncProperty(fc.tuple(note, note, note), fc.constantFrom(...flagLists), async (notes, flags) => {
       const argv = ["simulate", "-", ...(flags ? flags.split(" ") : [])];
-      const { code, err } = await run(argv, { stdin: table("notes", ...notes) });
+      // With equal zxids, any server can be the leader that a note names.
+      const { code, err } = await run(argv, { stdin: table("notes", ...notes).replace("3,9", "3,8") });
       expect(code, err).toBe(0);
     }),
     { numRuns: 300, seed: 1 },
@@ -243,7 +244,9 @@ describe.each(sample([...clearMarks, "note: crashed at noon"], 1))("a server wit
     "down: [3]",
     "steps: [start: [1, 2]]",
   ])("with %j in the file", async (steps) => {
-    expect(await read(`${servers(mark)}\n${steps}`)).toEqual(await read(`${servers("")}\n${steps}`));
+    // S3 cannot follow a leader that it is ahead of.
+    const readWith = (fields: string) => read(`${servers(fields).replace("zxid: 9", "zxid: 8")}\n${steps}`);
+    expect(await readWith(mark)).toEqual(await readWith(""));
   });
 
   const [name = "", value = ""] = mark.split(": ");
