@@ -196,7 +196,9 @@ function repeatsCutOff(stuck: FooterStatement, all: readonly FooterStatement[], 
 }
 
 function toNote(statement: FooterStatement, context: NoteContext): Note {
-  const { kind, step } = statement;
+  const { kind } = statement;
+  // At the end of an animation, a note on votes would interrupt whatever the last step does.
+  const step = context.isAnimated && kind === "late-votes" ? statement.lastStep : statement.step;
   const text = describeStatement(statement, context);
   const topic = kind === "idle" ? undefined : kind;
   return { text, topic, question: findQuestion(statement, context), step, needsRows: detailKinds.has(kind) };

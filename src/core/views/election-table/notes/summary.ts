@@ -66,6 +66,8 @@ export type FooterStatement = Proven & {
         readonly leader: number;
         /** True if that term of `leader` is over by the end. */
         readonly isPast: boolean;
+        /** The step of the last of these votes. */
+        readonly lastStep: number;
       }
     | KeptQuorumClaim
     | ({ readonly kind: "older-vote" } & OlderVote)
@@ -272,7 +274,7 @@ function mergeLateVotes(votes: readonly LateVote[], timeline: Timeline): FooterS
   // A note without a step comes last, where it would seem to be about a later election.
   const step = isPast ? last.step : findCommonStep(votes.map((vote) => vote.step));
   const events = sortUnique(votes.flatMap((vote) => vote.events));
-  return [{ kind: "late-votes", sids: sortUnique(sidsOf(votes)), leader, isPast, step, events }];
+  return [{ kind: "late-votes", sids: sortUnique(sidsOf(votes)), leader, isPast, step, lastStep: last.step, events }];
 }
 
 /** Servers that began voting when a leader was already serving. Only those of the last such term are returned. */
