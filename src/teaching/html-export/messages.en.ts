@@ -74,6 +74,8 @@ export const messages = {
   resume: "Resume {name}",
   write: "Write",
   missWrite: "Write without {name}",
+  lateWrite:
+    "The earlier write still reaches {name}, because it was only delayed until the next step. To keep {name} behind, pause it before you write.",
   cut: "Cut a link",
   pickOtherEnd: "Click the server at the other end of the network link.",
   split: "Split network",

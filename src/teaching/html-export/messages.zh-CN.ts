@@ -69,6 +69,7 @@ export const messages: PageMessages = {
   resume: "恢复 {name}",
   write: "写入",
   missWrite: "写入，但 {name} 收不到",
+  lateWrite: "上一次写入只是推迟到下一步，所以 {name} 仍会收到它。想让 {name} 一直落后，请先暂停它，再写入。",
   cut: "断开连接",
   pickOtherEnd: "请点击连接另一端的服务器。",
   split: "网络分区",

@@ -1,4 +1,4 @@
-import type { Moment, Scene } from "../../core/render/animation.ts";
+import type { Animation, Moment, Scene } from "../../core/render/animation.ts";
 import type { Presence } from "../../core/trace/trackers/server-status.ts";
 
 const serverActions = ["start", "fail", "restart", "pause", "resume"] as const;
@@ -55,6 +55,18 @@ export function findSceneBefore(scenes: readonly Scene[], change: Change): numbe
     moment !== undefined &&
     (moment.steps < steps || (moment.steps === steps && (moment.ms ?? Number.POSITIVE_INFINITY) <= ms));
   return Math.max(0, scenes.findLastIndex(isEarlier));
+}
+
+/**
+ * A write that misses a server is only delayed until the next step. Returns the server that the write of this scene's
+ * step misses, if that server gets an earlier write in the same step.
+ */
+export function findLateReceiver({ scenes, sids }: Animation, index: number, changes: readonly Change[]) {
+  const step = scenes[index]?.moment?.steps;
+  const write = changes.find((change) => change.kind === "write" && change.at.steps + 1 === step);
+  if (write?.kind !== "write") return undefined;
+  const flights = scenes.flatMap(({ moment, flights = [] }) => (moment?.steps === step ? flights : []));
+  return write.sids.find((sid) => flights.some(({ fate, to }) => fate === "copied" && sids[to] === sid));
 }
 
 /**

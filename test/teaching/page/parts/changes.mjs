@@ -26,6 +26,7 @@ export async function run(session) {
   await offerOnlyPossibleActions(session);
   await writeBesideObserver(session);
   await explainRefusal(session);
+  await writeTwiceWithout(session);
   return `a change in each of ${count} scenes, and a teacher's walk, give the trace of simulate`;
 }
 
@@ -86,6 +87,32 @@ async function writeBesideObserver(session) {
   await clickAction(page, "miss-write");
   const step = (await checkReproduced(session, page)).findLast(({ action }) => action);
   session.checkEqual(step.action, { write: { n: 1, reach: [2, 3] } }, "a write without S1");
+}
+
+async function writeTwiceWithout(session) {
+  const page = await session.open(`${session.playground}#show=five-server-cold-start&scene=99`);
+  const captions = [];
+  const act = async (action) => {
+    if (action !== "write") await clickServer(page, 4);
+    await clickAction(page, action);
+    captions.push((await readScene(page)).caption);
+    while (await page.isEnabled("footer .next")) {
+      await page.keyboard.press("ArrowRight");
+      captions.push((await readScene(page)).caption);
+    }
+    return (await page.locator(".actions .warning").allTextContents()).join();
+  };
+  session.checkEqual(await act("miss-write"), "", "the note on the first write without S4");
+  const note = await act("miss-write");
+  session.check(/earlier write still reaches S4.* pause it/.test(note), `the second write has the note "${note}"`);
+  const onVotes = captions.filter((caption) => caption.includes("votes"));
+  session.checkEqual(onVotes, [], "captions on votes during the writes");
+
+  for (const action of ["undo", "undo"]) await clickAction(page, action);
+  for (const action of ["pause", "write", "write"]) await act(action);
+  const labels = await page.locator(".server .label").allTextContents();
+  const zxids = labels.map((label) => label.split(/\s/).at(-1));
+  session.checkEqual(zxids, ["1:2", "1:2", "1:2", "1:0", "1:2"], "the zxids after following the note");
 }
 
 /** A wait of weeks is quick with a leader. Without one, the servers repeat their votes too often for the simulator. */
