@@ -87,6 +87,7 @@ export const messages = {
   initialZxid: "Initial zxid",
   runAgain: "Run again",
   badZxid: "This scenario cannot start with that zxid. Enter a zxid such as 9 or 1:9.",
+  changeZxid: "Click a server, and enter its initial zxid below the table.",
   refusals: {
     impossible: "That step is not possible at this moment.",
     "too-long": "With that change, the run would be too long for the simulator.",

@@ -81,6 +81,7 @@ export const messages: PageMessages = {
   initialZxid: "初始 zxid",
   runAgain: "重新运行",
   badZxid: "这个场景不能以该 zxid 开始。请输入 9 或 1:9 这样的 zxid。",
+  changeZxid: "请点击一台服务器，在过程表下方输入它的初始 zxid。",
   refusals: {
     impossible: "此刻无法执行这一步。",
     "too-long": "这样改动之后，运行过程太长，超出了模拟器的上限。",

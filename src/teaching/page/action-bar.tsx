@@ -3,7 +3,6 @@ import type { Animation, Scene } from "../../core/render/animation.ts";
 import { isLinked } from "../../core/render/election-table/network-faults.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { actionsFor, type InsertedStep } from "./changes.ts";
-import type { SkipReason } from "./edit-scenario.ts";
 
 /** A network fault for which the user must click more servers. */
 export interface PendingSelection {
@@ -41,15 +40,16 @@ export function useActions(
   animation: Animation,
   scene: Scene,
   selected: number | undefined,
-  change: (step: InsertedStep) => SkipReason | undefined,
+  messages: PageMessages,
+  change: (step: InsertedStep) => string | undefined,
 ) {
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
-  const [refusal, setRefusal] = useState<SkipReason | undefined>(undefined);
+  const [refusal, setRefusal] = useState<string | undefined>(undefined);
   useLayoutEffect(() => setPicking(undefined), [scene]);
   useLayoutEffect(() => setRefusal(undefined), [scene, selected]);
   const insertStep = (step: InsertedStep | undefined) => {
     setPicking(undefined);
-    setRefusal(step ? change(step) : "impossible");
+    setRefusal(step ? change(step) : messages.refusals.impossible);
   };
   const addToSelection = (pending: PendingSelection, column: number) => {
     const next = toggleColumn(pending, column);
@@ -66,7 +66,7 @@ interface Props {
   readonly picking: PendingSelection | undefined;
   readonly messages: PageMessages;
   readonly notice: string | undefined;
-  readonly refusal: SkipReason | undefined;
+  readonly refusal: string | undefined;
   readonly onPicking: (picking: PendingSelection | undefined) => void;
   readonly onChange: (step: InsertedStep | undefined) => void;
   readonly onUndo: (() => void) | undefined;
@@ -111,7 +111,7 @@ export function ActionBar({
   const presence = selected === undefined ? undefined : scene.presence?.[selected];
   const canWrite = scene.cells.some(({ shape }) => shape === "leads");
   const canMissWrite = canWrite && selected !== undefined && scene.cells[selected]?.shape === "follows";
-  const warning = refusal ? messages.refusals[refusal] : notice;
+  const warning = refusal ?? notice;
   return (
     <div class="actions">
       <p role="status" class={warning && "warning"}>

@@ -1,12 +1,14 @@
+import type { ErrorCode } from "../../core/errors/error-codes.ts";
 import { pathToLocation } from "../../core/errors/field-path.ts";
-import { InputError } from "../../core/errors/input-error.ts";
+import { InputError, orRefusal, unlessRefused } from "../../core/errors/input-error.ts";
 import { sidsOf } from "../../core/lists.ts";
 import { findBeginning, initialConditions } from "../../core/scenario/beginning.ts";
 import type { Action, Cluster, Step } from "../../core/scenario/model/cluster.ts";
-import { normalize } from "../../core/scenario/normalize/normalize.ts";
+import { normalizeAnyValues, refuseImpossiblePast } from "../../core/scenario/normalize/normalize.ts";
 import { checkStepPreconditions } from "../../core/scenario/normalize/steps.ts";
 import { serializeCluster } from "../../core/scenario/normalize/to-json.ts";
-import { simulate } from "../../core/simulation/simulate.ts";
+import { refuseDecidingGuess } from "../../core/scenario/plan/guessed-zxids.ts";
+import { findLeaderBefore, simulate } from "../../core/simulation/simulate.ts";
 import { traceHeader } from "../../core/simulation/trace-header.ts";
 import { toFlowStyle } from "../../core/text/yaml-flow-style.ts";
 import type { Header, ResultEvent, TraceEvent } from "../../core/trace/format/events.ts";
@@ -19,13 +21,17 @@ interface Trace {
   readonly result: ResultEvent;
 }
 
-export type SkipReason = "impossible" | "too-long";
+type SkipReason = "impossible" | "too-long";
+
+export type ValueFault = Extract<ErrorCode, readonly ["guessDecides" | "noPast", unknown]>;
 
 export interface SimulatedRun {
   readonly cluster: Cluster;
   readonly changes: readonly Change[];
   /** Set if `changes` lacks a requested change. */
   readonly skipped?: SkipReason | undefined;
+  /** Set if the command line would refuse that change, because of the servers' zxids and epochs. */
+  readonly valueFault?: ValueFault | undefined;
   trace(): Trace;
 }
 
@@ -45,14 +51,22 @@ export function runScenario(description: unknown, requested: readonly Change[]):
   const skipped = changes.length < requested.length ? "impossible" : undefined;
   // Without edits, the page may already contain the animation, so simulate only when the trace is needed.
   if (changes.length === 0) return { cluster, changes, skipped, trace: () => recordTrace(original) };
-  try {
-    const trace = recordTrace(cluster);
-    return { cluster, changes, skipped, trace: () => trace };
-  } catch (error) {
-    if (!(error instanceof InputError)) throw error;
-    const shorter = runScenario(description, changes.slice(0, -1));
-    return shorter && { ...shorter, skipped: "too-long" };
-  }
+  // The values are checked only with all changes, because a later zxid can make an earlier change possible.
+  const valueFault = findValueFault(cluster);
+  const trace = valueFault ? undefined : unlessRefused(() => recordTrace(cluster));
+  if (trace) return { cluster, changes, skipped, trace: () => trace };
+  const shorter = runScenario(description, changes.slice(0, -1));
+  return shorter && { ...shorter, skipped: valueFault ? "impossible" : "too-long", valueFault };
+}
+
+function findValueFault(cluster: Cluster): ValueFault | undefined {
+  const description = toDescription(serializeCluster(cluster));
+  const error = orRefusal(() => {
+    refuseDecidingGuess(description, {}, findLeaderBefore);
+    refuseImpossiblePast(cluster, description);
+  });
+  const fault = error instanceof InputError ? error.faults[0]?.fault : undefined;
+  return fault?.[0] === "guessDecides" || fault?.[0] === "noPast" ? fault : undefined;
 }
 
 function recordTrace(cluster: Cluster): Trace {
@@ -63,12 +77,11 @@ function recordTrace(cluster: Cluster): Trace {
 
 /** Returns undefined if the scenario is invalid. */
 export function toCluster(description: unknown): Cluster | undefined {
-  try {
-    return normalize({ data: description, faults: [], place: pathToLocation }, {});
-  } catch (error) {
-    if (error instanceof InputError) return undefined;
-    throw error;
-  }
+  return unlessRefused(() => normalizeAnyValues(toDescription(description), {}));
+}
+
+function toDescription(data: unknown) {
+  return { data, faults: [], place: pathToLocation };
 }
 
 /**

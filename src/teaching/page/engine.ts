@@ -1,5 +1,10 @@
 /** The simulator that runs in the browser. `entry.tsx` loads it. */
 
+import { messages as values } from "../../core/errors/starting-values.en.ts";
+import { messages as traditionalValues } from "../../core/errors/starting-values.zh-CN.ts" with {
+  script: "traditional",
+};
+import { messages as simplifiedValues } from "../../core/errors/starting-values.zh-CN.ts";
 import { messages as electionTable } from "../../core/messages/election-table.en.ts";
 import { messages as traditionalElectionTable } from "../../core/messages/election-table.zh-CN.ts" with {
   script: "traditional",
@@ -32,7 +37,7 @@ import { messages as verdicts } from "../learn/exercises/verdicts.en.ts";
 import { messages as traditionalVerdicts } from "../learn/exercises/verdicts.zh-CN.ts" with { script: "traditional" };
 import { messages as simplifiedVerdicts } from "../learn/exercises/verdicts.zh-CN.ts";
 import type { Change } from "./changes.ts";
-import { clusterToYaml, runScenario, type SimulatedRun } from "./edit-scenario.ts";
+import { clusterToYaml, runScenario, type SimulatedRun, type ValueFault } from "./edit-scenario.ts";
 
 export interface Run {
   /** Without those that could not be applied. */
@@ -43,7 +48,7 @@ export interface Run {
   trace(): string;
   /** Set in an exercise. */
   readonly state?: Verdict["state"];
-  /** Why the exercise does not allow a requested step. */
+  /** Why the exercise, or the zxids and epochs, do not allow a requested change. */
   refusal?(language: string): string;
 }
 
@@ -53,7 +58,7 @@ export type Engine = (description: unknown, changes: readonly Change[], exercise
 /** Runs the scenario that the page shows, with these changes. */
 export type Runner = (changes: readonly Change[]) => Run | undefined;
 
-const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize, verdicts };
+const english = { messages: electionTable, animationMessages: animation, resizeMessages: resize, verdicts, values };
 type Catalogue = typeof english;
 const catalogues: Readonly<Record<string, Catalogue>> = {
   "zh-CN": {
@@ -61,12 +66,14 @@ const catalogues: Readonly<Record<string, Catalogue>> = {
     animationMessages: simplifiedAnimation,
     resizeMessages: simplifiedResize,
     verdicts: simplifiedVerdicts,
+    values: simplifiedValues,
   },
   "zh-TW": {
     messages: traditionalElectionTable,
     animationMessages: traditionalAnimation,
     resizeMessages: traditionalResize,
     verdicts: traditionalVerdicts,
+    values: traditionalValues,
   },
 };
 
@@ -135,7 +142,7 @@ function runExercise(exercise: PageExercise, steps: readonly Change[]): Run | un
 }
 
 function present(
-  { cluster, changes, skipped, trace }: SimulatedRun,
+  { cluster, changes, skipped, valueFault, trace }: SimulatedRun,
   wordingOf = catalogueOf,
   frame = (whole: Animation, _language: string) => whole,
 ): Run {
@@ -151,6 +158,7 @@ function present(
   return {
     changes,
     skipped,
+    ...(valueFault && { refusal: (language: string) => describeValueFault(valueFault, catalogueOf(language)) }),
     animation: (language) => {
       animations[language] ??= frame(animate(language), language);
       return animations[language];
@@ -161,6 +169,10 @@ function present(
       return [header, ...events, result].map((line) => encodeLine(line)).join("");
     },
   };
+}
+
+function describeValueFault(fault: ValueFault, { values, messages }: Catalogue): string {
+  return messages.ends(fault[0] === "noPast" ? values.describeNoPast(fault[1]) : values.describeGuess(fault[1]));
 }
 
 Object.assign(globalThis, { zkElectEngine: engine });

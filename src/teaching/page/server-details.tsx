@@ -11,8 +11,8 @@ interface Props {
   /** A lesson has its own text instead, because the rule uses terms of later lessons. */
   readonly showsRule: boolean;
   readonly messages: PageMessages;
-  /** Returns false if the new initial zxid is rejected. */
-  readonly onZxid: ((sid: number, zxid: string) => boolean) | undefined;
+  /** Returns the reason if the new initial zxid is refused. */
+  readonly onZxid: ((sid: number, zxid: string) => string | undefined) | undefined;
 }
 
 export function ServerDetails({ animation, scene, selected, showsRule, messages, onZxid }: Props) {
@@ -76,15 +76,15 @@ function ZxidField({
   onZxid,
 }: {
   readonly messages: PageMessages;
-  readonly onZxid: (zxid: string) => boolean;
+  readonly onZxid: (zxid: string) => string | undefined;
 }) {
   const [zxid, setZxid] = useState("");
-  const [isRefused, setRefused] = useState(false);
+  const [refusal, setRefusal] = useState<string | undefined>(undefined);
   return (
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        setRefused(!onZxid(zxid.trim()));
+        setRefusal(onZxid(zxid.trim()));
       }}
     >
       <label class="quiet">
@@ -94,9 +94,9 @@ function ZxidField({
       <button type="submit" class="small" disabled={zxid.trim() === ""}>
         {messages.runAgain}
       </button>
-      {isRefused && (
+      {refusal && (
         <p role="alert" class="warning">
-          {messages.badZxid}
+          {refusal}
         </p>
       )}
     </form>

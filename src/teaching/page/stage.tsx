@@ -7,7 +7,6 @@ import { Answers, Verdict } from "./answers.tsx";
 import type { Change } from "./changes.ts";
 import { ClusterView } from "./cluster/cluster-view.tsx";
 import { StripsView } from "./cluster/strips.tsx";
-import type { SkipReason } from "./edit-scenario.ts";
 import { ElectionTableView } from "./election-table.tsx";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { LessonText } from "./lesson.tsx";
@@ -30,7 +29,7 @@ export interface StageProps {
   readonly onServer: (server: string | undefined) => void;
   readonly onPlaying: (isPlaying: boolean) => void;
   /** Returns the reason if the change is refused. Undefined if the page cannot simulate the scenario. */
-  readonly onChange: ((change: Change) => SkipReason | undefined) | undefined;
+  readonly onChange: ((change: Change) => string | undefined) | undefined;
   readonly onUndo: (() => void) | undefined;
   /** In a lesson, "back" in the first scene returns to the text. */
   readonly onBeforeFirst: (() => void) | undefined;
@@ -121,7 +120,13 @@ export function Stage({
     if (!reason) playButton.current?.focus({ preventScroll: true });
     return reason;
   };
-  const { picking, setPicking, refusal, insertStep, addToSelection } = useActions(animation, scene, selected, change);
+  const { picking, setPicking, refusal, insertStep, addToSelection } = useActions(
+    animation,
+    scene,
+    selected,
+    messages,
+    change,
+  );
   const pick = (picked: number) => {
     on.onPlaying(false);
     if (picking) addToSelection(picking, picked);
@@ -211,7 +216,7 @@ export function Stage({
             selected={selected}
             showsRule={!paragraphs && !exercise}
             messages={messages}
-            onZxid={on.onChange && ((sid, zxid) => !change({ kind: "zxid", sid, zxid }))}
+            onZxid={on.onChange && ((sid, zxid) => change({ kind: "zxid", sid, zxid }))}
           />
         </section>
       </main>

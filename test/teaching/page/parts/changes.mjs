@@ -26,6 +26,7 @@ export async function run(session) {
   await offerOnlyPossibleActions(session);
   await writeBesideObserver(session);
   await explainRefusal(session);
+  await refuseValues(session);
   await writeTwiceWithout(session);
   return `a change in each of ${count} scenes, and a teacher's walk, give the trace of simulate`;
 }
@@ -113,6 +114,42 @@ async function writeTwiceWithout(session) {
   const labels = await page.locator(".server .label").allTextContents();
   const zxids = labels.map((label) => label.split(/\s/).at(-1));
   session.checkEqual(zxids, ["1:2", "1:2", "1:2", "1:0", "1:2"], "the zxids after following the note");
+}
+
+/** The page gives the command line's reason, and accepts the change once the user has followed its advice. */
+async function refuseValues(session) {
+  const page = await session.newPage();
+  const open = (flags) => load(page, `${session.pageOf("simulate", ...flags.split(" "))}#scene=99`);
+  const setZxid = async (sid, zxid) => {
+    await clickServer(page, sid);
+    await page.fill("form input", zxid);
+    await page.press("form input", "Enter");
+  };
+  const failLeader = async () => {
+    await clickServer(page, 3);
+    await clickAction(page, "fail");
+  };
+  const checkWarning = async (expected) => {
+    const shown = (await page.locator(".warning").allTextContents()).join();
+    session.check(expected.test(shown), `expected a warning like ${expected}, found "${shown}"`);
+  };
+
+  await open("--zxid 8,-,8 --leader 3");
+  await failLeader();
+  await checkWarning(/^The zxid of S2 is not given, but decides the election: S2 wins if it is 8, and S1 if 0\. /);
+  session.checkEqual(await readLeaders(page), ["S3"], "the leader after a refused change");
+  await setZxid(2, "7");
+  await failLeader();
+  await page.keyboard.press("End");
+  session.checkEqual(await readLeaders(page), ["S1"], "the leader once the zxid is known");
+
+  await open("--zxid 8,8,8 --leader 3 --write 1");
+  await setZxid(1, "9");
+  await checkWarning(/^S1 has zxid 9, but the leader S3, which numbers the writes, has only reached 8\. /);
+  await load(page, page.url().replace(/#.*/, "#changes=zxid-1-9"));
+  await checkWarning(/were skipped\. S1 has zxid 9, but/);
+  await load(page, page.url().replace(/#.*/, "#changes=zxid-1-9,zxid-3-9"));
+  await checkWarning(/^$/);
 }
 
 /** A wait of weeks is quick with a leader. Without one, the servers repeat their votes too often for the simulator. */
