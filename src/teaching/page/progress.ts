@@ -2,7 +2,7 @@
  * The learner's progress, in the browser's storage. The key and the fields are released, and must keep working. The value is
  * JSON, such as `{"done":{"majority":{"right":2,"of":3}},"answers":{"vote":[1]},"steps":{"noMajority":"fail-1@0"}}`.
  */
-import { useLayoutEffect, useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 
 export interface Progress {
   /** By the lesson ids of `learn --json`: the score of the last finished quiz. */
@@ -24,45 +24,54 @@ export type SaveProgress = (added: Partial<Progress>) => void;
 const storageKey = "zk-elect:progress:1";
 const noProgress: Progress = { done: {}, answers: {}, steps: {} };
 
+/** WebKit sends no `storage` event to a `file:` page, and a page in the browser's history misses it. */
+const storageEvents = ["storage", "focus", "pageshow"];
+
 /**
  * All tabs show the same progress. If the storage is blocked or full, the progress lasts until the page is closed.
  * `onForgotten` is called when another tab has deleted it.
  */
 export function useProgress(onForgotten: () => void) {
   const [progress, setProgress] = useState(loadProgress);
+  const seenText = useRef(readText());
   useLayoutEffect(() => {
-    const onStorage = ({ key, newValue }: StorageEvent) => {
-      if (key !== storageKey && key !== null) return;
+    const followStorage = () => {
+      const text = readText();
+      if (text === seenText.current) return;
+      seenText.current = text;
       setProgress(loadProgress());
-      if (newValue === null) onForgotten();
+      if (text === null) onForgotten();
     };
-    // A page that Back takes from the browser's cache has missed the events.
-    const onShow = ({ persisted }: PageTransitionEvent) => persisted && setProgress(loadProgress());
-    addEventListener("storage", onStorage);
-    addEventListener("pageshow", onShow);
+    for (const type of storageEvents) addEventListener(type, followStorage);
     return () => {
-      removeEventListener("storage", onStorage);
-      removeEventListener("pageshow", onShow);
+      for (const type of storageEvents) removeEventListener(type, followStorage);
     };
   });
   const save: SaveProgress = (added) => {
     setProgress(addTo(progress, added));
     saveProgress(added);
+    seenText.current = readText();
   };
   const forget = () => {
     setProgress(noProgress);
     tryStorage(() => localStorage.removeItem(storageKey));
+    seenText.current = readText();
   };
   return { progress, save, forget };
 }
 
 /** Blocked or damaged storage counts as empty. */
 export function loadProgress(): Progress {
-  return tryStorage(() => keepValidEntries(JSON.parse(localStorage.getItem(storageKey) ?? ""))) ?? noProgress;
+  return tryStorage(() => keepValidEntries(JSON.parse(readText() ?? ""))) ?? noProgress;
 }
 
 export function saveProgress(added: Partial<Progress>): void {
   tryStorage(() => localStorage.setItem(storageKey, JSON.stringify(addTo(loadProgress(), added))));
+}
+
+/** Null if nothing is stored, and undefined if the storage is blocked. */
+function readText(): string | null | undefined {
+  return tryStorage(() => localStorage.getItem(storageKey));
 }
 
 function tryStorage<Result>(use: () => Result): Result | undefined {

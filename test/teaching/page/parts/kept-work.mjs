@@ -85,6 +85,13 @@ async function forgetInOtherTabs(session) {
   session.checkEqual((await readMarks(answering)).length > 0, true, "whether the first answer is marked");
   const stored = await answering.evaluate(() => Object.values(localStorage).map((text) => JSON.parse(text)));
   session.checkEqual(stored, [{ done: {}, answers: { rounds: [0] }, steps: {} }], "the progress after forgetting");
+
+  // As in WebKit, the tab hears of no change until it gets the focus.
+  await answering.evaluate(() => {
+    localStorage.clear();
+    dispatchEvent(new Event("focus"));
+  });
+  await answering.waitForSelector(".answer:enabled");
 }
 
 async function finishCourse(session) {
