@@ -1,4 +1,4 @@
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Animation, Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { linesOf } from "./cluster/server-node.tsx";
@@ -80,6 +80,10 @@ function ZxidField({
 }) {
   const [zxid, setZxid] = useState("");
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
+  const warning = useRef<HTMLParagraphElement>(null);
+  useLayoutEffect(() => {
+    warning.current?.scrollIntoView({ block: "nearest" });
+  }, [refusal]);
   return (
     <form
       onSubmit={(event) => {
@@ -95,7 +99,7 @@ function ZxidField({
         {messages.runAgain}
       </button>
       {refusal && (
-        <p role="alert" class="warning">
+        <p role="alert" class="warning" ref={warning}>
           {refusal}
         </p>
       )}

@@ -61,6 +61,12 @@ async function reachButtons(session) {
     await check(`a split in ${language}`);
   }
   session.checkEqual(await page.textContent("[data-action=confirm]"), "立即分割", "the button that splits in zh-TW");
+  await load(page, `${session.playground}#show=deposed-leader&server=1`);
+  await page.click(".switch [data-panel=table]");
+  await page.fill("form input", "1:20");
+  await page.press("form input", "Enter");
+  const [reason, footer] = await Promise.all(["[role=alert]", "footer"].map((one) => page.locator(one).boundingBox()));
+  session.check(reason.y + reason.height <= footer.y + 1, "the footer covers the reason for a refused zxid");
 }
 
 function findCoveredControls() {
