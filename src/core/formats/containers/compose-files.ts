@@ -57,7 +57,12 @@ export async function readComposeFiles(given: NamedText, readSibling: SiblingFil
   const unreadNames = unread.map(({ error }) => error.file.slice(folder.length));
   const documents = texts.flatMap(splitComposeDocuments);
   const isMerged = texts.length > 1 || (documents.length > 1 && (await isOneProject(documents, envFiles)));
-  const servers = await readCompose(isMerged ? documents : texts, envFiles, [...missing, ...unreadNames]);
+  const servers = await readCompose(
+    isMerged ? documents : texts,
+    envFiles,
+    [...missing, ...unreadNames],
+    folder.split(/[/\\]/).at(-2),
+  );
   return { parts, unread, servers };
 }
 

@@ -1,10 +1,10 @@
 import { fieldsOf, listOf, textOf } from "../object-type-guards.ts";
 import {
-  findHostNames,
+  describeSite,
   findHostPortConnections,
-  findHostsOnOtherNetworks,
   type HostPortConnection,
   looksLikeEnsemble,
+  placeService,
 } from "./compose-network.ts";
 import {
   type ComposeProject,
@@ -17,6 +17,7 @@ import {
 import {
   buildContainerServer,
   type ContainerServer,
+  haveIdsOfEnsemble,
   mountedMyid,
   mountsMyid,
   serverIdVariables,
@@ -26,6 +27,7 @@ import {
 import type { EnvFiles } from "./env-files.ts";
 import { hasPlaceholder } from "./env-variables.ts";
 import { type ImageVersion, isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
+import type { Placement, Site } from "./placement.ts";
 import {
   listConfigSources,
   type Mount,
@@ -37,17 +39,18 @@ import {
 } from "./ports-and-volumes.ts";
 
 /**
- * The names that a container can resolve, or "untold" if the input does not show them all. With "machines", it reaches
- * its peers only at the ports that their machines publish.
+ * How a container with its own network finds its peers: by the names of a Compose project ("services"), only at the
+ * ports that their machines publish ("machines"), or in a way that the input does not settle ("untold").
  */
-export type Neighbours = readonly string[] | "untold" | "machines";
+export type Neighbours = "services" | "machines" | "untold";
 
 export interface ComposeServer extends ContainerServer {
   /** Set on the last replica that was read, if the service on `line` has more than `maxTasks`. */
   readonly tooManyReplicas?: { readonly count: number; readonly line: number };
   /** Undefined if it may use the host network, or is from neither Compose nor `docker run`. */
   readonly neighbours: Neighbours | undefined;
-  readonly onOtherNetworks?: readonly string[];
+  /** Set for a container from Compose, `docker run` or `docker inspect`. */
+  readonly placed?: { readonly placement: Placement; readonly site: Site };
   /** Undefined if they are unknown, or the container has its own IP address. */
   readonly published: readonly number[] | undefined;
   /** The container port for each host port. */
@@ -83,24 +86,32 @@ export function looksLikeCompose(text: string): boolean {
 /**
  * Merges the texts, and skips those that are not valid YAML.
  * @param unread the names of further files that Compose merges
+ * @param folder the name of the project's folder, if its path shows that
  */
 export async function readCompose(
   texts: readonly string[],
   files: EnvFiles = new Map(),
   unread: readonly string[] = [],
+  folder?: string,
 ): Promise<ComposeServer[]> {
   const loaded = await loadComposeProject(texts, files);
   const services = loaded.services.map((service) => ({ ...service, unreadFiles: [...service.unreadFiles, ...unread] }));
-  const project = { ...loaded, services, hasIncludes: loaded.hasIncludes || unread.length > 0 };
+  const project = { ...loaded, services, folder, hasIncludes: loaded.hasIncludes || unread.length > 0 };
   const settings = services.flatMap(({ variables }) => variables.all);
-  const withoutList = services.filter(cannotGetServerList).map(({ name }) => name);
+  const unlisted = services.filter(cannotGetServerList);
+  const withoutList = unlisted.map(({ name }) => name);
   const values = settings.map(({ value }) => value);
-  const isEnsemble = withoutList.length > 1 && looksLikeEnsemble(withoutList, values);
+  const isEnsemble =
+    withoutList.length > 1 &&
+    (looksLikeEnsemble(withoutList, values) || haveIdsOfEnsemble(unlisted.map(({ variables }) => variables)));
+  const place = (service: ComposeService) => placeService(service, project, runsZooKeeper(service));
+  const placements = new Map([...services, ...project.inactive].map((service) => [service, place(service)]));
+  const site = describeSite(project, [...placements.values()]);
   const hasFixedAddresses = texts.some((text) => text.includes("ipv4_address"));
   return services.filter(runsZooKeeper).map((service) => {
     const { name, task, fields, variables, imageLine } = service;
     const server = buildServer(service);
-    const neighbours = findNeighbours(project, service);
+    const neighbours = "network_mode" in fields ? undefined : "services";
     const hasKnownPorts = neighbours && !hasFixedAddresses && !hasPlaceholder(listContainerPorts(fields["ports"]));
     const isScaled = countReplicas(fields) > 1;
     const isCut = task === maxTasks && countReplicas(fields) > maxTasks;
@@ -109,7 +120,7 @@ export async function readCompose(
     return {
       ...server,
       neighbours,
-      onOtherNetworks: findHostsOnOtherNetworks(project, service),
+      placed: { placement: placements.get(service) as Placement, site },
       published: hasKnownPorts ? parsePublishedPorts(fields["ports"]) : undefined,
       copies: task === undefined ? countReplicas(fields) : 1,
       version: parseImageVersion(imageOf(service), () => imageLine),
@@ -176,12 +187,6 @@ function buildServer(service: ComposeService): ContainerServer {
   return hasUnknownValue ? { ...server, settings: [], myid: undefined, ignored: [] } : server;
 }
 
-function findNeighbours(project: ComposeProject, service: ComposeService): Neighbours | undefined {
-  if ("network_mode" in service.fields) return undefined;
-  const names = findHostNames(project, service);
-  return project.hasIncludes || names.some(hasPlaceholder) ? "untold" : names;
-}
-
 function findOutsideSources(service: ComposeService): Unevaluated[] {
   const { name, fields, unreadFiles } = service;
   const sources: Unevaluated[] = unreadFiles.map((file) => ({ kind: "file", name: file }));
@@ -203,5 +208,5 @@ function cannotGetServerList(service: ComposeService): boolean {
   const { list } = variablesOfImage(imageOf(service)) ?? {};
   if (list === undefined || hasOutsideConfig(service)) return false;
   const isList = (name: string) => serverListVariables.some((variable) => name.includes(variable));
-  return list === "" || !service.variables.all.some(({ name }) => isList(name));
+  return list === "" || !service.variables.all.some(({ name, value }) => isList(name) && value !== "");
 }

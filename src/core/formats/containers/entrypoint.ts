@@ -71,6 +71,8 @@ export interface ContainerServer {
   readonly droppedEntry?: Property | undefined;
   /** Undefined if it is not known, or if a standalone server has no id. */
   readonly myid: { readonly text: string; readonly line: number } | undefined;
+  /** The folder for transaction logs, if the image sets `dataLogDir`. */
+  readonly dataLogDir?: string | undefined;
   readonly ignored: readonly IgnoredVariable[];
   readonly badVariables: readonly BadVariable[];
   /** Undefined for an unknown image. */
@@ -117,6 +119,7 @@ export function buildContainerServer(
       ...lines,
     ],
     droppedEntry,
+    dataLogDir: variables.get(profile.dataLogDirVariable ?? "")?.value || profile.dataLogDir,
     myid: myid && !hasPlaceholder(myid.value) ? { text: myid.value, line: myid.line } : undefined,
     ignored,
     badVariables: [
@@ -143,6 +146,13 @@ export function mountsMyid(mounts: readonly Mount[], variables: Variables): bool
   const lacksId = /server\.\d.*server\.\d/s.test(list) && !variables.get(...serverIdVariables);
   const dataMount = mounts.find(({ target }) => target.replace(/\/$/, "") === officialImage.dataDir);
   return lacksId && dataMount?.type === "path";
+}
+
+/** For servers without a list. Two that lack even its variable may be the standalone servers of two data centres. */
+export function haveIdsOfEnsemble(servers: readonly Variables[]): boolean {
+  const ids = new Set(servers.flatMap((variables) => variables.get(...serverIdVariables)?.value || []));
+  const hasEmptyList = servers.some((variables) => variables.get(...serverListVariables));
+  return ids.size > (hasEmptyList ? 1 : 2);
 }
 
 export const mountedMyid: Unevaluated = { kind: "file", name: "myid" };
@@ -194,7 +204,8 @@ function resolveValueFiles(variables: Variables, profile: ImageProfile) {
 }
 
 function findUnknownValues(profile: ImageProfile, variables: Variables): Unevaluated[] {
-  const values = namesReadBy(profile).flatMap((name) => variables.get(name)?.value ?? []);
+  const names = [...namesReadBy(profile), profile.dataDirVariable ?? []].flat();
+  const values = names.flatMap((name) => variables.get(name)?.value ?? []);
   return values.flatMap(findPlaceholders).map((name) => ({ kind: "variable", name }));
 }
 

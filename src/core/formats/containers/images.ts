@@ -22,6 +22,8 @@ export interface ImageProfile {
   readonly dataDir: string;
   /** Replaces `dataDir`. The image then writes myid there too. */
   readonly dataDirVariable?: string;
+  readonly dataLogDir?: string;
+  readonly dataLogDirVariable?: string;
   /** What the image runs unless a manifest has `command`. It writes zoo.cfg and myid, and then starts the server. */
   readonly entrypoint?: string;
   /** The variable for each zoo.cfg setting. */
@@ -63,6 +65,8 @@ export const officialImage: ImageProfile = {
   listFormat: "lines",
   dataDir: "/data",
   dataDirVariable: "ZOO_DATA_DIR",
+  dataLogDir: "/datalog",
+  dataLogDirVariable: "ZOO_DATA_LOG_DIR",
   entrypoint: "/docker-entrypoint.sh zkServer.sh start-foreground",
   settings: { ...officialSettings, standaloneEnabled: "ZOO_STANDALONE_ENABLED" },
   defaults: { tickTime: "2000", initLimit: "5", syncLimit: "2" },
@@ -84,6 +88,7 @@ export const bitnamiImage: ImageProfile = {
   variables: { id: "ZOO_SERVER_ID", list: "ZOO_SERVERS", commands: "ZOO_4LW_COMMANDS_WHITELIST" },
   listFormat: "addresses",
   dataDir: "/bitnami/zookeeper/data",
+  dataLogDirVariable: "ZOO_DATA_LOG_DIR",
   entrypoint: "/opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh",
   settings: {
     ...sharedZooSettings,
@@ -108,6 +113,7 @@ export const confluentImage: ImageProfile = {
   variables: { id: "ZOOKEEPER_SERVER_ID", list: "ZOOKEEPER_SERVERS", commands: "KAFKA_OPTS" },
   listFormat: "semicolons",
   dataDir: "/var/lib/zookeeper/data",
+  dataLogDir: "/var/lib/zookeeper/log",
   entrypoint: "/etc/confluent/docker/run",
   settings: {
     tickTime: "ZOOKEEPER_TICK_TIME",

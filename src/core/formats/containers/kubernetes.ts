@@ -185,7 +185,8 @@ export function findKubernetesServers(object: KubernetesObject): ComposeServer[]
 
 /** True only if it is certain: the image is known, and no variable, script or other source gives a list. */
 export function cannotGetServerList({ image, variables, mayHaveMoreSettings }: Container): boolean {
-  return !mayHaveMoreSettings && variablesOfImage(image) !== undefined && !variables.get(...serverListVariables);
+  const hasList = Boolean(variables.get(...serverListVariables)?.value);
+  return !mayHaveMoreSettings && variablesOfImage(image) !== undefined && !hasList;
 }
 
 export function hasKnownId({ image, variables, mayScriptId, mayHaveMoreSettings }: Container): boolean {

@@ -66,6 +66,15 @@ export function parseMounts(volumes: unknown, declared?: Record<string, unknown>
   });
 }
 
+/** Where a container's folder is stored. Undefined if no mount holds it, and empty if that mount's source is unknown. */
+export function locateFolder(folder: string, mounts: readonly Mount[]): string | undefined {
+  const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
+  const around = mounts.filter(({ target }) => withSlash(folder).startsWith(withSlash(target)));
+  // The innermost mount counts. At the same target, that of an override file comes last.
+  const mount = around.toSorted((a, b) => a.target.length - b.target.length).at(-1);
+  return mount?.source && withSlash(mount.source) + withSlash(folder).slice(withSlash(mount.target).length);
+}
+
 /** Turns `type=bind,src=/srv/zoo.cfg,dst=/conf/zoo.cfg` into a volume of Compose (opts/mount.go of docker/cli). */
 export function parseMountOption(value: string): unknown {
   return {

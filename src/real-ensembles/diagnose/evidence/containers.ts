@@ -1,12 +1,25 @@
-import type { Scaled } from "../../../core/formats/containers/compose-servers.ts";
 import { type DefinedContainer, listServerIds } from "../../../core/formats/containers/docker-commands.ts";
 import type { BadVariable } from "../../../core/formats/containers/entrypoint.ts";
 import type { Setup } from "../../../core/formats/containers/images.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { MyidFile } from "./data-dir.ts";
-import type { SourceText } from "./zoo-cfg.ts";
+import type { ConfigFile, MountingContainer, SourceText } from "./zoo-cfg.ts";
 
-export interface Container extends Pick<DefinedContainer, "name" | "setup" | "unevaluated"> {
+/** A container whose mounts were compared with the other files of the input. */
+export interface LocatedContainer extends DefinedContainer {
+  /** Its mounts have the same source only if they are the same folder. `config` is the zoo.cfg of the input that it mounts. */
+  readonly located?: MountingContainer & { readonly config: string | undefined };
+}
+
+export interface Container
+  extends Pick<
+    LocatedContainer,
+    "name" | "setup" | "scaled" | "unevaluated" | "placed" | "located" | "myid" | "dataLogDir"
+  > {
+  /** The line that defines it. */
+  readonly evidence: Evidence | undefined;
+  /** What its variables set. Undefined if they are not known. */
+  readonly config: ConfigFile | undefined;
   /** The file, or the part of a pasted text, that defines the container. */
   readonly origin: string;
   /** From the image's tag. */
@@ -20,7 +33,6 @@ export interface Container extends Pick<DefinedContainer, "name" | "setup" | "un
   /** Its variable for the server list has a value that the input does not show. */
   readonly hasUnreadList: boolean;
   readonly workload: { readonly namespace: string; readonly withoutList: Evidence | undefined } | undefined;
-  readonly scaled: Scaled | undefined;
   /** As when this container publishes `2182:2181`, and another one uses `zoo2:2182`. */
   readonly wrongPortAddresses: readonly {
     readonly address: string;
@@ -34,16 +46,21 @@ export interface Container extends Pick<DefinedContainer, "name" | "setup" | "un
   })[];
 }
 
-export function containerOf(server: DefinedContainer, source: SourceText, origin: string): Container {
-  const { name, setup, unlisted, workload, neighbours, scaled, miscalled = [], badVariables, unevaluated } = server;
+export function containerOf(
+  server: LocatedContainer,
+  source: SourceText,
+  origin: string,
+  config: ConfigFile | undefined,
+): Container {
+  const { unlisted, workload, neighbours, miscalled = [], badVariables } = server;
   const quote = (line: number | undefined) => (line === undefined ? undefined : source.quote(line));
   return {
-    name,
+    ...server,
     origin,
+    config,
+    evidence: quote(server.command?.line) ?? config?.container?.evidence,
     release: server.version?.text,
-    network: typeof neighbours === "string" || neighbours?.length === 0 ? "own" : neighbours && "named",
-    setup,
-    scaled,
+    network: neighbours === "services" ? "named" : neighbours && "own",
     missingServerList: quote(unlisted),
     hasUnreadList: hasUnreadList(server),
     workload: workload && { ...workload, withoutList: quote(workload.withoutList) },
@@ -53,7 +70,6 @@ export function containerOf(server: DefinedContainer, source: SourceText, origin
       addresses: listedAddresses(server),
       evidence: source.quote(line),
     })),
-    unevaluated,
   };
 }
 

@@ -1,10 +1,12 @@
 /** Finds the zoo.cfg files that containers mount. Their paths, such as `dataDir`, are those of a container. */
 
 import type { Mount } from "../../../core/formats/containers/ports-and-volumes.ts";
+import type { LocatedContainer } from "../evidence/containers.ts";
 import type { MountingContainer } from "../evidence/zoo-cfg.ts";
 import type { Input, InputFile } from "./read-input.ts";
 
 interface ConfiguredContainer extends MountingContainer {
+  readonly server: LocatedContainer;
   /** The files of the input that it mounts. */
   readonly configs: readonly InputFile[];
   /** It gets settings from a source that may be any of the files, such as an external config or its own image. */
@@ -20,6 +22,27 @@ interface Origin {
 export function markMountedConfigs(files: InputFile[]): InputFile[] {
   const configs = files.filter(({ inputs }) => inputs.some(({ kind }) => kind === "config"));
   const containers = files.flatMap((file) => listContainers(file, configs));
+  const byServer = new Map(containers.map((container) => [container.server, container]));
+  return markConfigs(files, configs, containers).map((one) => markContainers(one, byServer));
+}
+
+function markContainers(
+  { file, inputs }: InputFile,
+  containers: ReadonlyMap<LocatedContainer, ConfiguredContainer>,
+): InputFile {
+  const mark = (server: LocatedContainer): LocatedContainer => {
+    const own = containers.get(server);
+    return own ? { ...server, located: { mounts: own.mounts, config: own.configs[0]?.file } } : server;
+  };
+  return {
+    file,
+    inputs: inputs.map((input) =>
+      input.kind === "containers" ? { ...input, servers: input.servers.map(mark) } : input,
+    ),
+  };
+}
+
+function markConfigs(files: InputFile[], configs: InputFile[], containers: ConfiguredContainer[]): InputFile[] {
   const undecided = containers.filter((container) => container.mayUseAny);
   const mayUseAny = undecided.length > 1;
   // A single container may only try out the file of a server that runs on the host.
@@ -46,9 +69,11 @@ function withCommonMounts(containers: readonly MountingContainer[]): MountingCon
 function listContainers({ file, inputs }: InputFile, all: readonly InputFile[]): ConfiguredContainer[] {
   const containers = inputs.flatMap((input) => (input.kind === "containers" ? input.servers : []));
   const origin = { folder: file.replace(/[^/\\]*$/, ""), isScript: containers.some(({ command }) => command) };
-  return containers.map(({ configSources = [], mounts = [], isOpen = false }) => {
+  return containers.map((server) => {
+    const { configSources = [], mounts = [], isOpen = false } = server;
     const configs = configSources.flatMap((source) => findConfig(source, origin, all) ?? []);
     return {
+      server,
       mounts: mounts.map((mount) => ({ ...mount, source: locate(mount, origin) })),
       configs,
       mayUseAny: isOpen && configs.length === 0 && !configSources.some((source) => isOtherFile(source, origin, all)),
@@ -71,7 +96,7 @@ function resolvePath(path: string, { folder }: Origin): string {
 }
 
 /** Gives `./a/b` for `a/x/../b/`. The library must run in browsers, which have no `node:path`. */
-function normalizePath(path: string): string {
+export function normalizePath(path: string): string {
   const names: string[] = [];
   for (const name of path.split(/[/\\]/)) {
     const canGoUp = names.length > 0 && names.at(-1) !== "..";

@@ -49,6 +49,10 @@ export const ipSocketAddress = /^(?:([^/]*)\/)?([\d.]+|\[?[\da-f:]+\]?):(\d+)$/i
 /** Docker usually assigns 172.17.0.x to 172.31.0.x. */
 const dockerAddress = /^172\.(?:1[7-9]|2\d|3[01])\.0\./;
 
+export function isIpAddress(host: string): boolean {
+  return /^(?:[\d.]+|\[.*\])$/.test(host);
+}
+
 export function isRemoteHost(host: string): boolean {
   return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !isOwnHost(host) && !dockerAddress.test(host);
 }

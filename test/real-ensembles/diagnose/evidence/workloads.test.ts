@@ -115,8 +115,8 @@ function containersOf(text: string, change = {}) {
 const official = "docker run --name a -e ZOO_MY_ID=1 zookeeper";
 
 test.each([
-  [["b"], "named"],
-  [[], "own"],
+  ["services", "named"],
+  ["machines", "own"],
   ["untold", "own"],
   [undefined, undefined],
 ])("a container with the neighbours %j has the network %s", (neighbours, network) => {

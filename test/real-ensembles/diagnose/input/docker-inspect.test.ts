@@ -37,7 +37,7 @@ function container(sid: number, changes: Changes = {}) {
       ...changes.hostConfig,
     },
     Mounts: changes.mounts ?? [
-      { Type: "volume", Name: "a", Source: "/var/lib/docker/volumes/a/_data", Destination: "/data" },
+      { Type: "volume", Name: `d${sid}`, Source: `/var/lib/docker/volumes/d${sid}/_data`, Destination: "/data" },
     ],
     Config: {
       Hostname: `zk${sid}`,
@@ -64,6 +64,8 @@ const bitnami = {
   start: ["/opt/bitnami/scripts/zookeeper/entrypoint.sh", "/opt/bitnami/scripts/zookeeper/run.sh"],
 };
 const kafka = container(4, { image: "apache/kafka", env: ["KAFKA_ZOOKEEPER_CONNECT=zk1:2181"] });
+const extraHosts = [1, 2, 3].map((sid) => `zk${sid}:10.0.0.${sid}`);
+const oneVolume = { Type: "volume", Name: "d", Destination: "/data" };
 const mountedConfig = { Type: "bind", Source: "/srv/zoo.cfg", Destination: "/conf/zoo.cfg" };
 
 test.each([
@@ -76,10 +78,26 @@ test.each([
   ],
   ["an empty list", withList(""), [1, "no-server-list"]],
   ["the default network", three(() => ({ network: "bridge" })), [1, "no-such-host"]],
-  ["added hosts", three(() => ({ network: "bridge", hostConfig: { ExtraHosts: ["zk1:10.0.0.1"] } })), [0]],
+  ["added hosts", three(() => ({ network: "bridge", hostConfig: { ExtraHosts: extraHosts } })), [0]],
+  [
+    "too few added hosts",
+    three(() => ({ network: "bridge", hostConfig: { ExtraHosts: extraHosts.slice(1) } })),
+    [1, "no-such-host"],
+  ],
+  [
+    "links",
+    three(() => ({ network: "bridge", hostConfig: { Links: [1, 2, 3].map((sid) => `/zk${sid}:/own/zk${sid}`) } })),
+    [0],
+  ],
+  ["one volume", three(() => ({ mounts: [oneVolume] })), [1, "shared-folder"]],
+  [
+    "subpaths of one volume",
+    three((sid) => ({ mounts: [oneVolume], hostConfig: { Mounts: [{ VolumeOptions: { Subpath: `${sid}` } }] } })),
+    [0],
+  ],
   ["Bitnami's list", withList("zk1:2888:3888,zk2:2888:3888,zk3:2888:3888", bitnami, "ZOO_SERVER_ID"), [0]],
   ["the wrong list for Bitnami", withList(serverLines(), bitnami, "ZOO_SERVER_ID"), [1, "bad-variable"]],
-  ["a start command that may set the id", withList(serverLines(), { start: ["bash", "/up.sh"] }, "NUMBER"), [0]],
+  ["a start command that may set the id", withList(serverLines(), { start: ["bash", "/up.sh"] }, "NUMBER"), [4]],
   ["a mounted zoo.cfg, which replaces the list", withList("zk1:2888:3888", { mounts: [mountedConfig] }), [4]],
 ])("docker inspect of %s gets its verdict, indented or on one line", async (_, containers, expected) => {
   expect(await summarize(`${JSON.stringify(containers, undefined, 4)}\n`)).toEqual(expected);

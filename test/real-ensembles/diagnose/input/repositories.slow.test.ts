@@ -729,9 +729,9 @@ describe("three zoo.cfg files with one host and one dataDir", () => {
     expect(out.match(/n\d(?=\/zoo.cfg:4)/g)).toEqual(["n1", "n2", "n3"]);
   });
 
-  test("share none once each has its own dataDir in one volume", async () => {
+  test("share none once each has its own dataDir in one volume, where the image writes no myid", async () => {
     const files = Object.entries(configs).map(([name, text], index) => [name, text.replace("/data", `/data/${index}`)]);
-    expect((await diagnose({ ...Object.fromEntries(files), ...withData(() => "./data") })).code).toBe(0);
+    expect((await diagnose({ ...Object.fromEntries(files), ...withData(() => "./data") })).code).toBe(4);
   });
 
   test("are all named if a script mounts only one of them", async () => {

@@ -89,7 +89,8 @@ docker() { local call="$*"; echo "\${call/ZOO_MY_ID -e/ZOO_MY_ID=$ZOO_MY_ID -e}"
     else containers.set(name, call);
   }
   const ids = Array.from(containers.values(), (call) => /ZOO_MY_ID=(\d+) .*server\.\1=/.exec(call)?.[1]);
-  return ids.includes(undefined) || new Set(ids).size < ids.length;
+  const isMisnamed = [...containers.keys()].some((name, index) => /^zk\d$/.test(name) && name !== `zk${ids[index]}`);
+  return isMisnamed || ids.includes(undefined) || new Set(ids).size < ids.length;
 }
 
 test("a script gets no all-clear if bash starts a faulty ensemble, and no error if it starts a healthy one", async () => {
@@ -186,7 +187,7 @@ test.each([
   "main() { local ID=7; up; }",
   "prepare() { up; }\nmain() { ID=7; prepare; }",
   "ID=7\nmain() { ID=1; up; }",
-  `OTHER=2\nID=7\nmain() { ID=\${1:-$OTHER}; up; }`,
+  `OTHER=1\nID=7\nmain() { ID=\${1:-$OTHER}; up; }`,
 ])("a function that runs once gets the id that bash gives it in %j", async (main) => {
   const script = `${list}\nID=1\nup() { ${start(1, "$ID")}; }\n${main}\nmain`;
   expect((await diagnose(script)).code).toBe(isFaultyInBash(script) ? 1 : 0);

@@ -169,7 +169,7 @@ slowTest("an invalid override file is named once", async () => {
 });
 
 const ensemble = composeText(officialServices());
-const perHost = joinDocuments(...Object.values(officialServices()).map((zk) => composeText({ zk })));
+const perHost = joinDocuments(...Object.entries(officialServices()).map(([name, zk]) => composeText({ [name]: zk })));
 const webService = composeText({ web: { image: "nginx" } });
 
 sampleEach([

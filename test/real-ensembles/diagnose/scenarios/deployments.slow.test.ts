@@ -19,7 +19,10 @@ const serverList = ["a", "b", "c"].map((host, at) => `server.${at + 1}=coord-${h
 
 describe("a script with docker run", () => {
   const script = (items: string, id: string, more = "--network coord") => `#!/bin/sh
-ALL="${serverList}"
+ALL="${items
+    .split(" ")
+    .map((item, at) => `server.${at + 1}=coord-${item}:2888:3888;2181`)
+    .join(" ")}"
 for n in ${items}; do
   docker run -d --name coord-$n ${more} \\
     -e ZOO_MY_ID=${id} -e ZOO_SERVERS="$ALL" zookeeper:3.9
@@ -27,16 +30,13 @@ done
 `;
 
   test.each([
-    [
-      "the ids count from 1",
-      script("1 2 3", "$n").replace("coord-a:", "coord-1:").replace("coord-b:", "coord-2:"),
-      "0",
-    ],
+    ["the ids count from 1", script("1 2 3", "$n"), "0"],
     ["the names count from 0 and the ids from 1", script("0 1 2", "$((n + 1))"), "0"],
     ["all containers have the same id", script("1 2 3", "1"), "1 duplicate-sid"],
     ["there is no network, so container names do not resolve", script("1 2 3", "$n", ""), "1 no-such-host"],
-    ["the network is connected later", `${script("1 2 3", "$n", "")}docker network connect coord coord-1\n`, "0"],
-    ["the containers use --link", script("1 2 3", "$n", "--link coord-a"), "0"],
+    ["the network is connected later", `${script("1 2 3", "$n", "")}docker network connect coord coord-1\n`, "4"],
+    ["the containers use --link", script("1 2 3", "$n", "--link coord-1 --link coord-2 --link coord-3"), "0"],
+    ["only one of them is linked", script("1 2 3", "$n", "--link coord-1"), "1 no-such-host"],
   ])("is checked if %s", async (_, text, expected) => {
     expect(await summarizeDiagnosis({ "start.sh": text })).toBe(expected);
   });

@@ -18,9 +18,10 @@ export type ContainerDetail =
       readonly addresses: readonly string[];
     }
   /**
-   * `server.N` lines name hosts at which the other servers cannot be reached. There are three cases:
+   * `server.N` lines name hosts at which the other servers cannot be reached. There are four cases:
    * - `self` is true: the names refer to the local host
    * - `isolated` is present: the hosts are on another Docker network
+   * - `missed` is present: the hosts do not lead to the containers that have these ids
    * - otherwise: the names match none of the containers in `known`
    */
   | {
@@ -36,6 +37,8 @@ export type ContainerDetail =
        * is present, `ids` has the server ids of these containers.
        */
       readonly isolated?: readonly string[];
+      /** The names of the containers that have the server ids in `ids`. */
+      readonly missed?: readonly string[];
     }
   /**
    * The `server.N` lines use DNS names (`hosts`) that Kubernetes does not create for the pods. `why` gives the reason:

@@ -1,3 +1,4 @@
+import type { StopReason } from "../../../../core/formats/containers/placement.ts";
 import type { QuorumState } from "../quorum-state.ts";
 
 export type ProcessDetail =
@@ -23,8 +24,12 @@ export type ProcessDetail =
    * the background and then exits.
    */
   | { readonly kind: "unit-returns"; readonly by: "systemd" | "supervisor" }
-  /** The host's process list has no ZooKeeper server. */
-  | { readonly kind: "not-running"; readonly hosts: readonly string[] }
+  /** The host's process list has no ZooKeeper server. With `containers`, server lines lead to containers that do not run. */
+  | {
+      readonly kind: "not-running";
+      readonly hosts: readonly string[];
+      readonly containers?: { readonly names: readonly string[]; readonly why: StopReason };
+    }
   /**
    * A server exited by itself. `said` is its last error, `reason` is the root cause, and `code` is the exit code. Each
    * is null if not logged.
@@ -73,6 +78,8 @@ export type ProcessDetail =
       readonly unit?: string;
       /** The first affected Kubernetes pod, written as arguments for kubectl: `zk-1 -n kafka`. Null if unknown. */
       readonly pod: string | null;
+      /** The affected pods. Present if the pod list has several sets of servers, so that an id may mean several pods. */
+      readonly pods?: readonly { readonly sid: number; readonly name: string }[];
       /**
        * How many of the ensemble's pods are ready. Null if the input lists only one pod. Also null if the logs show a
        * working leader, because the pod list may then be from a different time.

@@ -9,6 +9,8 @@ export type TopologyDetail =
       readonly port: number;
       readonly uses: readonly PortUse[];
       readonly lines?: readonly number[];
+      /** Present if these containers publish the same port of the Docker host. `uses` is then empty. */
+      readonly containers?: readonly string[];
     }
   | { readonly kind: "tiny-ensemble"; readonly participants: number }
   /** A quorum needs `need` of the voting servers, so `mayFail` of them may fail. */
@@ -25,8 +27,11 @@ export type TopologyDetail =
    */
   | { readonly kind: "groupless"; readonly ids: readonly number[]; readonly weightsOnly?: true }
   | { readonly kind: "weightless-group"; readonly group: number; readonly ids: readonly number[] }
-  /** Several servers on one host use this dataDir. */
-  | { readonly kind: "shared-folder"; readonly folder: string };
+  /**
+   * Several servers on one host use this dataDir. With `mounted`, `folder` is the value of that setting in containers,
+   * which all mount the same volume there.
+   */
+  | { readonly kind: "shared-folder"; readonly folder: string; readonly mounted?: "dataDir" | "dataLogDir" };
 
 /** One use of a port: as the client, quorum or election port of server `id` (null if the server is unknown). */
 export interface PortUse {

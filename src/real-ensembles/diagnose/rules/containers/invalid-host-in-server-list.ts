@@ -1,10 +1,13 @@
-import { isOwnHost, isWildcard } from "../../../../core/formats/hosts.ts";
+import { isWildcard } from "../../../../core/formats/hosts.ts";
 import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { checkEachConfig } from "../../analysis/config-checks.ts";
+import { findLinks } from "../../analysis/server-lines.ts";
+import type { SetupServer } from "../../analysis/setup-servers.ts";
 import type { Rule } from "../../engine/rule.ts";
-import { type ConfigFile, findConfigOwner } from "../../evidence/zoo-cfg.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
 import { type Facts, findingFromFiles } from "../../facts/facts.ts";
-import type { Evidence, FindingOf } from "../../model/finding.ts";
+import type { FindingOf } from "../../model/finding.ts";
+import { isIpAddress } from "../../parse/addresses.ts";
 
 export const noSuchHostRule: Rule<"no-such-host"> = {
   kind: "no-such-host",
@@ -20,6 +23,14 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
     ...findIsolatedContainers(facts),
   ],
   servers: { cutOff: ({ ids }) => ids },
+  causedBy: [
+    {
+      anyOf: ["members-differ", "port-collision", "duplicate-sid", "id-twice", "unpublished", "cannot-bind"],
+      errorsOnly: true,
+      because: "That fault is why the line does not lead to its container.",
+      when: (effect) => effect.missed !== undefined,
+    },
+  ],
 };
 
 /** A connection to 0.0.0.0 goes to the local machine, so it cannot reach a server on another host. */
@@ -41,79 +52,49 @@ function findWildcardPeers(
   return [findingFromFiles("error", owner === undefined ? [] : [owner], evidence, detail)];
 }
 
-interface WrongHost {
-  readonly id: number;
-  readonly host: string;
-  /** The host is localhost or 0.0.0.0, which mean the container itself. */
-  readonly self: boolean;
-  readonly owner: number | undefined;
-  readonly known: readonly string[];
-  readonly evidence: Evidence;
-}
-
-/** Finds unknown container names, and local addresses such as localhost that are given for another server. */
 function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
-  const wrong = facts.configs.flatMap((config) => findUnusableHosts(config, facts));
-  return groupBy(wrong, ({ self }) => String(self)).map((group) => {
-    const ids = sortUnique(group.map(({ id }) => id));
-    const hosts = [...new Set(group.map(({ host }) => host))];
-    const [{ self, known }] = group;
-    const evidence = ids.flatMap((id) => group.find((one) => one.id === id)?.evidence ?? []);
-    const sids = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+  const links = findLinks(facts, "self", "no-name", "bridge", "elsewhere");
+  return groupBy(links, ({ answer }) => answer).map((group) => {
+    const [{ answer, from }] = group;
+    const byId = groupBy(group, ({ line }) => String(line.id)).map(([link]) => link);
+    byId.sort((a, b) => a.line.id - b.line.id);
+    const sids = sortUnique(group.flatMap((link) => link.from.id ?? []));
+    const evidence = byId.map(({ line }) => line.evidence);
     return findingFromFiles("error", sids, evidence, {
       kind: "no-such-host",
-      ids,
-      hosts,
-      self,
+      ids: byId.map(({ line }) => line.id),
+      hosts: [...new Set(group.map(({ host }) => host))],
+      self: answer === "self",
       contained: true,
-      known,
+      known: answer === "bridge" ? [] : listKnownNames(from),
+      ...(answer === "elsewhere" && { missed: byId.flatMap(({ to }) => to?.name ?? []) }),
     });
   });
 }
 
-function findUnusableHosts(config: ConfigFile, { myids, configs }: Facts): WrongHost[] {
-  const { neighbours } = config;
-  if (!neighbours) return [];
-  const known = typeof neighbours === "string" ? [] : neighbours;
-  const configsInSameFile = configs.filter((one) => one.origin === config.origin);
-  // The list of container names may be incomplete if this file defines fewer containers than the ensemble has servers.
-  const areNamesUnknown = typeof neighbours === "string" || configsInSameFile.length < config.servers.size;
-  const owner = findConfigOwner(config, myids, configs);
-  // A plain name must be a container's. A host such as `10.0.0.1`, `zk1.example.com` or `$HOST` cannot be checked.
-  const isKnown = (host: string) => areNamesUnknown || known.includes(host) || /[.:$]/.test(host);
-  return [...config.servers.values()].flatMap(({ id, endpoints, evidence }): WrongHost[] => {
-    const host = endpoints.map((one) => one.host).find((one) => isOwnHost(one) || !isKnown(one));
-    if (host === undefined || (isOwnHost(host) && (id === owner || (owner === undefined && isWildcard(host)))))
-      return [];
-    return [{ id, host, self: isOwnHost(host), owner, known, evidence }];
-  });
+function listKnownNames({ placement, site }: SetupServer): string[] {
+  const hosts = site.placements.flatMap(({ networks }) => [...networks.values()].flat());
+  return [...new Set([...hosts.filter((host) => !isIpAddress(host)), ...placement.addedHosts.keys()])];
 }
 
 /** Containers that share no network with the other servers. Of two groups, only the smaller one is reported. */
-function findIsolatedContainers({ configs, myids }: Facts): FindingOf<"no-such-host">[] {
-  const affected = configs.flatMap((config) => {
-    const { container, servers } = config;
-    const listed = [...servers.values()].flatMap(({ endpoints }) => endpoints.map(({ host }) => host));
-    const hosts = listed.filter((host) => container?.onOtherNetworks.includes(host));
-    return container && hosts.length > 0
-      ? [{ ...container, hosts, owner: findConfigOwner(config, myids, configs) }]
-      : [];
+function findIsolatedContainers(facts: Facts): FindingOf<"no-such-host">[] {
+  const links = findLinks(facts, "other-network");
+  const affected = [...new Set(links.map(({ from }) => from))].map((server) => {
+    return { server, hosts: links.filter(({ from }) => from === server).map(({ host }) => host) };
   });
-  const [isolatedGroup] = groupBy(affected, ({ hosts }) => String(hosts)).sort(
-    ([a], [b]) => b.hosts.length - a.hosts.length,
-  );
-  if (!isolatedGroup) return [];
-  const ids = sortUnique(isolatedGroup.flatMap(({ owner }) => owner ?? []));
-  const evidence = isolatedGroup.map((one) => one.evidence);
-  const isolated = isolatedGroup.flatMap(({ name }) => name ?? []);
-  const detail = {
-    kind: "no-such-host",
-    ids,
-    hosts: isolatedGroup[0].hosts,
-    self: false,
-    contained: true,
-    known: [],
-    isolated,
-  } as const;
-  return [findingFromFiles("error", ids, evidence, detail)];
+  const [group] = groupBy(affected, ({ hosts }) => String(hosts)).sort(([a], [b]) => b.hosts.length - a.hosts.length);
+  if (!group) return [];
+  const servers = group.map(({ server }) => server);
+  const ids = sortUnique(servers.flatMap(({ id }) => id ?? []));
+  const isolated = servers.flatMap(({ placement }) => placement.name ?? []);
+  const detail = { ids, hosts: group[0].hosts, self: false, contained: true, known: [], isolated };
+  return [
+    findingFromFiles(
+      "error",
+      ids,
+      servers.flatMap(({ evidence }) => evidence ?? []),
+      { kind: "no-such-host", ...detail },
+    ),
+  ];
 }

@@ -128,27 +128,34 @@ export const messages = {
     fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
-    what: ({ ids, hosts, self, contained, known, isolated }, names) => {
+    what: ({ ids, hosts, self, contained, known, isolated, missed }, names) => {
       if (isolated)
         return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
       const lines = `The server ${pluralForm(ids, "line", "lines")} of ${names.of(ids)} ${pluralForm(ids, "uses", "use")} the ${pluralForm(hosts, "address", "addresses")} ${list(hosts)}`;
+      if (missed) {
+        const containers = pluralForm(ids, "the container with that id", "the containers with those ids");
+        const named = missed.length > 0 ? ` (${list(missed)})` : "";
+        return `${lines}, which ${pluralForm(hosts, "does", "do")} not lead to ${containers}${named}.`;
+      }
       if (self)
         return `${lines}. ${contained ? "Inside a container, such an address refers to the container itself" : "On each machine, such an address refers to the machine itself"}.`;
       if (known.length === 0)
-        return `${lines}. However, containers that are started without --network cannot resolve each other's names.`;
+        return `${lines}. However, containers on Docker's default network (bridge) cannot resolve each other's names.`;
       return `${lines}, but no container in the file has such a name. The file defines the names ${list(known)}.`;
     },
     effect: ({ ids, isolated }, names) =>
       `The other servers cannot reach ${isolated ? list(isolated) : names.of(ids)}.`,
-    fix: ({ self, contained, known, isolated, hosts }) => {
+    fix: ({ self, contained, known, isolated, hosts, missed }) => {
+      if (missed)
+        return "In each server line, use the name of the container that has the line's id. In Kubernetes, use a Service that selects only that pod.";
       if (isolated)
-        return `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without "networks:" is only in the default network.`;
+        return `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without "networks:" is only in the default network. With docker run, use the same --network.`;
       if (!contained)
         return "Use the real address or host name in each server line, on all servers. A server may have 0.0.0.0 only in its own line.";
       if (known.length === 0)
-        return advice`Put the containers on one network:${numberSteps([advice`Run ${command("docker network create zk")}.`, "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", advice`${launch("Start all containers")} with --network zk.`])}`;
+        return advice`Put the containers on one network:${numberSteps([advice`Run ${command("docker network create zk")}.`, "Use the container names (--name) in the server lines. Every container can then use the ports 2888 and 3888.", advice`${launch("Start all containers")} with --network zk. In a Compose file, remove network_mode instead.`])}`;
       if (self) return "Use the service names in the server lines, or set network_mode: host for all services.";
-      return "Use the name of the Compose service in the server line. Or keep the current host name, and add that host name to the service as a network alias.";
+      return "Use the name of the container or of its Compose service in the server line. Or keep the current host name, and give it to the container as a network alias.";
     },
   },
   "pods-unnamed": {

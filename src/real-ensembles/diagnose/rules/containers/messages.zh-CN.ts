@@ -121,25 +121,31 @@ export const messages = {
     fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
-    what: ({ ids, hosts, self, contained, known, isolated }, names) => {
+    what: ({ ids, hosts, self, contained, known, isolated, missed }, names) => {
       if (isolated) return `${list(isolated)} 与 ${list(hosts)} 不在同一个 Docker 网络中。`;
+      if (missed) {
+        const named = missed.length > 0 ? `（${list(missed)}）` : "";
+        return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，并不指向使用该 ID 的容器${named}。`;
+      }
       if (self)
         return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "而在容器中，这种地址指向容器自身" : "而在每台机器上，这种地址都指向本机"}。`;
       if (known.length === 0)
-        return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，而没有用 --network 启动的容器，彼此的名字无法解析。`;
+        return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，而在 Docker 的默认网络（bridge）中，容器彼此的名字无法解析。`;
       return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，但文件中没有叫这个名字的容器。文件中定义的名字是 ${list(known)}。`;
     },
     effect: ({ ids, isolated }, names) => `其他服务器无法连接 ${isolated ? list(isolated) : names.of(ids)}。`,
-    fix: ({ self, contained, known, isolated, hosts }) => {
+    fix: ({ self, contained, known, isolated, hosts, missed }) => {
+      if (missed)
+        return "在每一行 server 中，写上使用该 ID 的容器的名字。在 Kubernetes 中，使用只选中该 Pod 的 Service。";
       if (isolated)
-        return `为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。`;
+        return `为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。如果用 docker run，请使用相同的 --network。`;
       if (!contained)
         return "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；每台服务器只能在自己的那一行使用 0.0.0.0。";
       if (known.length === 0)
-        return advice`把容器放到同一个网络中：${numberSteps([advice`运行 ${command("docker network create zk")}。`, "在 server 行中使用容器名（--name）。这样每个容器都可以使用 2888 和 3888 端口。", "所有容器都用 --network zk 启动。"])}`;
+        return advice`把容器放到同一个网络中：${numberSteps([advice`运行 ${command("docker network create zk")}。`, "在 server 行中使用容器名（--name）。这样每个容器都可以使用 2888 和 3888 端口。", "所有容器都用 --network zk 启动。如果用 Compose 文件，改为删除 network_mode。"])}`;
       return self
         ? "在 server 行中写服务的名字，或让所有容器使用 network_mode: host。"
-        : "在 server 行中使用服务名，或把现有的名字添加为该服务的网络别名。";
+        : "在 server 行中使用容器名或 Compose 服务名，或把现有的名字添加为该容器的网络别名。";
     },
   },
   "pods-unnamed": {

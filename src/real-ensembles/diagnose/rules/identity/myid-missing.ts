@@ -1,5 +1,7 @@
+import { sortUnique } from "../../../../core/lists.ts";
 import { isKnownSid } from "../../../logs/membership/member.ts";
 import { isSameServer } from "../../analysis/causes.ts";
+import { findLinks, hasOwnOutput } from "../../analysis/server-lines.ts";
 import { fullTextOf, idVariableOf } from "../../analysis/startup-failures.ts";
 import type { Rule } from "../../engine/rule.ts";
 import { showsMissingMyid } from "../../evidence/pasted-text/printed-myids.ts";
@@ -11,11 +13,11 @@ export const myidMissingRule: Rule<"myid-missing"> = {
   kind: "myid-missing",
   summary: "The myid file is missing.",
   severities: ["error"],
-  needs: ["server logs", "myid"],
+  needs: ["server logs", "myid", "containers"],
   basis: "observed",
   tags: ["process-down", "failed-start", "ensemble-wide", "startup-complaint"],
   endsBy: ["restart", "later-failure", "later-status", "closing-status"],
-  check: (facts) => [...findInLogs(facts), ...findInShellErrors(facts)],
+  check: (facts) => [...findInLogs(facts), ...findInShellErrors(facts), ...findInContainers(facts)],
   isSameFault: () => true,
   causedBy: [
     {
@@ -63,6 +65,15 @@ function hasDataDirInTmp(sid: number, { configs, myids }: Facts): boolean {
   const candidates = isKnownSid(sid) ? [ownedBy(sid), ownedBy(undefined)] : [withDataDir];
   const closest = candidates.find((files) => files.length > 0);
   return closest?.every(({ settings }) => tmpFolder.test(settings.get("dataDir")?.value ?? "")) ?? false;
+}
+
+function findInContainers(facts: Facts): FindingOf<"myid-missing">[] {
+  const links = findLinks(facts, "no-myid").filter(({ line }) => !hasOwnOutput(line.id, facts));
+  const variable = links[0]?.server?.setup?.id;
+  if (variable === undefined) return [];
+  const sids = sortUnique(links.map(({ line }) => line.id));
+  const evidence = links.flatMap(({ server }) => server?.config?.settings.get("dataDir")?.evidence ?? []);
+  return [findingFromFiles("error", sids, [...new Set(evidence)], { kind: "myid-missing", cut: false, variable })];
 }
 
 function findInShellErrors({ myids, configs }: Facts): FindingOf<"myid-missing">[] {

@@ -211,7 +211,8 @@ function checkDataDir(config: ConfigFile): Refusal[] {
   const { settings, file, firstSetting, isPartial } = config;
   const usualKeys = ["tickTime", "initLimit", "syncLimit", "clientPort"].filter((key) => settings.has(key));
   const looksComplete = file.endsWith(".cfg") && usualKeys.length >= 3 && !isPartial;
-  return looksComplete && !settings.has("dataDir") && !isDynamic(config)
+  const isEmpty = config.lines.length === 0 && /(?:^|[/\\])(?:zoo|zk)[^/\\]*\.(?:cfg|conf)$/.test(file);
+  return (looksComplete || isEmpty) && !settings.has("dataDir") && !isDynamic(config)
     ? [{ problem: "no-data-dir", key: "dataDir", evidence: [firstSetting] }]
     : [];
 }

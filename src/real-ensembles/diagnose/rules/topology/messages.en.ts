@@ -43,18 +43,24 @@ export const messages = {
     fix: () => "In the zoo.cfg of all servers, add :observer after the election port in the observer's server line.",
   },
   "port-collision": {
-    what: ({ host, port, uses: all, lines }, names) =>
-      lines
+    what: ({ host, port, uses: all, lines, containers }, names) => {
+      if (containers)
+        return `${containers.length > 1 ? list(containers) : "Several containers"} publish the same port of the Docker host: ${port}.`;
+      return lines
         ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "each use" : "uses"} port ${port} twice. The quorum port and the election port must differ.`
-        : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map((use) => `as ${portUseText(names, use)}`))}.`,
-    effect: ({ severity, lines }) => {
+        : `Port ${port} of ${host} is assigned ${all.length > 2 ? `${all.length} times` : "twice"}: ${list(all.map((use) => `as ${portUseText(names, use)}`))}.`;
+    },
+    effect: ({ severity, lines, containers }) => {
+      if (containers) return "Docker starts only one of these containers.";
       if (severity === "warning")
         return "Only a leader opens its quorum port, so the servers can elect a leader. But while a former leader hangs and keeps the port open, no other server on this host can lead.";
       return lines
         ? "Depending on the ZooKeeper version, the server either does not start, or can open only one of its quorum and election ports."
         : "A port can be opened only once. A server therefore fails to start, or cannot take part in elections.";
     },
-    fix: ({ lines, port }) => {
+    fix: ({ lines, port, containers }) => {
+      if (containers)
+        return "Publish a different port of the host for each container. The port inside the container can stay.";
       if (!lines)
         return "If the servers are on different hosts, correct the host in the server line. Otherwise, change the ports so that each port is used only once.";
       const theLines = lines.length > 1 ? "each of these lines" : "the line";
@@ -67,10 +73,16 @@ export const messages = {
     },
   },
   "shared-folder": {
-    what: ({ sids, folder }, names) =>
-      `${sids.length < 2 ? "Several servers" : names.opening(sids)} are on the same host and use the same data folder: ${folder}.`,
-    effect: () => "The servers share one myid file and overwrite each other's data.",
-    fix: ({ sids, folder }, names) => separateDataDirs(names, sids, folder),
+    what: ({ sids, folder, mounted }, names) => {
+      const who = sids.length < 2 ? "Several servers" : names.opening(sids);
+      if (mounted) return `${who} mount the same folder or volume for their ${mounted}: ${folder}.`;
+      return `${who} are on the same host and use the same data folder: ${folder}.`;
+    },
+    effect: ({ mounted }) =>
+      mounted === "dataLogDir"
+        ? "The servers overwrite each other's transaction logs."
+        : "The servers share one myid file and overwrite each other's data.",
+    fix: ({ sids, folder, mounted }, names) => separateDataDirs(names, sids, folder, mounted !== undefined),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `The ensemble has only ${plural(participants, "voting server")}.`,

@@ -37,18 +37,23 @@ export const messages = {
     fix: () => "在所有服务器的 zoo.cfg 中，给该 server 行的选举端口后面加上 :observer。",
   },
   "port-collision": {
-    what: ({ host, port, uses: all, lines }, names) =>
-      lines
+    what: ({ host, port, uses: all, lines, containers }, names) => {
+      if (containers)
+        return `${containers.length > 1 ? `${list(containers)} ` : "几个容器"}映射了宿主机的同一个端口：${port}。`;
+      return lines
         ? `${list(lines.map((id) => `server.${id}`))} ${lines.length > 1 ? "各自" : ""}把端口 ${port} 写了两次。quorum 端口和选举端口必须不同。`
-        : `${host} 的端口 ${port} 重复：${list(all.map((use) => portUseText(names, use)))}。`,
-    effect: ({ severity, lines }) => {
+        : `${host} 的端口 ${port} 重复：${list(all.map((use) => portUseText(names, use)))}。`;
+    },
+    effect: ({ severity, lines, containers }) => {
+      if (containers) return "Docker 只能启动其中一个容器。";
       if (severity === "warning")
         return "只有 Leader 才监听 quorum 端口，所以这些服务器能选出 Leader。但如果前任 Leader 卡住并一直占用该端口，这台主机上的其他服务器就无法担任 Leader。";
       return lines
         ? "视版本而定，服务器要么无法启动，要么无法同时监听这两个端口。"
         : "该端口只能被监听一次，因此会有服务器无法启动或无法参加选举。";
     },
-    fix: ({ lines, port }) => {
+    fix: ({ lines, port, containers }) => {
+      if (containers) return "为每个容器映射不同的宿主机端口。容器内的端口不必修改。";
       if (!lines) return "如果这些服务器在不同的主机上，改正 server 行中的主机；否则为每种用途分配不同的端口。";
       const steps = [
         `在所有服务器上写成 server.N=HOST:${suggestPortPair(port)}。`,
@@ -59,10 +64,14 @@ export const messages = {
     },
   },
   "shared-folder": {
-    what: ({ sids, folder }, names) =>
-      `${sids.length < 2 ? "几台服务器" : names.subject(sids)}在同一台主机上，数据却放在同一个目录：${folder}。`,
-    effect: () => "这些服务器共用一个 myid 文件，还会互相覆盖数据。",
-    fix: ({ sids, folder }, names) => separateDataDirs(names, sids, folder),
+    what: ({ sids, folder, mounted }, names) => {
+      const who = sids.length < 2 ? "几台服务器" : names.subject(sids);
+      if (mounted) return `${who}的 ${mounted} 挂载了同一个目录或数据卷：${folder}。`;
+      return `${who}在同一台主机上，数据却放在同一个目录：${folder}。`;
+    },
+    effect: ({ mounted }) =>
+      mounted === "dataLogDir" ? "这些服务器会互相覆盖事务日志。" : "这些服务器共用一个 myid 文件，还会互相覆盖数据。",
+    fix: ({ sids, folder, mounted }, names) => separateDataDirs(names, sids, folder, mounted !== undefined),
   },
   "tiny-ensemble": {
     what: ({ participants }) => `集群只有 ${participants} 台有投票权的服务器。`,

@@ -1,33 +1,22 @@
+import { locateFolder } from "../../../../core/formats/containers/ports-and-volumes.ts";
 import { isLoopback } from "../../../../core/formats/hosts.ts";
 import { groupBy, sortUnique } from "../../../../core/lists.ts";
 import { settingsByHost } from "../../analysis/config-checks.ts";
+import { findSharedFolders } from "../../analysis/server-lines.ts";
 import type { Rule } from "../../engine/rule.ts";
-import type { ConfigFile, MountingContainer } from "../../evidence/zoo-cfg.ts";
-import { findingFromFiles } from "../../facts/facts.ts";
+import type { ConfigFile } from "../../evidence/zoo-cfg.ts";
+import { type Facts, findingFromFiles } from "../../facts/facts.ts";
+import type { FindingOf } from "../../model/finding.ts";
 
 export const sharedFolderRule: Rule<"shared-folder"> = {
   kind: "shared-folder",
-  summary: "Two servers on one host have the same `dataDir`.",
+  summary: "Two servers on one host have the same `dataDir`, or two containers mount the same data folder.",
   severities: ["error"],
-  needs: ["zoo.cfg"],
+  needs: ["zoo.cfg", "containers"],
   basis: "observed",
   check(facts) {
-    // A container has its own file system, and a relative path depends on the working directory.
-    const own = settingsByHost("dataDir", facts)
-      .filter(({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value))
-      .flatMap((one) => listVolumes(one.value, one.config).map((volume) => ({ ...one, volume })));
-    return groupBy(own, ({ host, value, volume }) => `${host} ${withSlash(value)} ${volume}`).flatMap((group) => {
-      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
-      const evidence = group.map((one) => one.evidence);
-      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
-      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
-      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
-      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
-      const servers = new Set(others.map(({ config }) => portOf(config)));
-      return owners.length + servers.size < 2
-        ? []
-        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
-    });
+    const inConfigs = findInConfigs(facts);
+    return inConfigs.length > 0 ? inConfigs : findInContainers(facts);
   },
   causedBy: [
     {
@@ -44,20 +33,46 @@ export const sharedFolderRule: Rule<"shared-folder"> = {
   ],
 };
 
-const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
+/** The servers that share their `dataDir` need new folders for their logs anyway. */
+function findInContainers(facts: Facts): FindingOf<"shared-folder">[] {
+  const all = findSharedFolders(facts).filter(({ servers }) => servers.every(({ isCertain }) => isCertain));
+  const shared = all.some(({ isLogDir }) => !isLogDir) ? all.filter(({ isLogDir }) => !isLogDir) : all;
+  return shared.map(({ folder, isLogDir, servers }) => {
+    const sids = sortUnique(servers.flatMap(({ id }) => id ?? []));
+    const evidence = servers.flatMap((server) => server.evidence ?? []);
+    return findingFromFiles("error", sids, evidence, {
+      kind: "shared-folder",
+      folder,
+      mounted: isLogDir ? "dataLogDir" : "dataDir",
+    });
+  });
+}
+
+function findInConfigs(facts: Facts): FindingOf<"shared-folder">[] {
+  // A container has its own file system, and a relative path depends on the working directory.
+  const own = settingsByHost("dataDir", facts)
+    .filter(({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value))
+    .flatMap((one) => listVolumes(one.value, one.config).map((volume) => ({ ...one, volume })));
+  return groupBy(own, ({ host, value, volume }) => `${host} ${value.replace(/\/+$/, "")} ${volume}`).flatMap(
+    (group) => {
+      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+      const evidence = group.map((one) => one.evidence);
+      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
+      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
+      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
+      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
+      const servers = new Set(others.map(({ config }) => portOf(config)));
+      return owners.length + servers.size < 2
+        ? []
+        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
+    },
+  );
+}
 
 const diskOfHost = "";
 
 /** The volumes in which another server may have the same dataDir. */
 function listVolumes(dataDir: string, { mountedBy }: ConfigFile): string[] {
   if (!mountedBy) return [diskOfHost];
-  const sources = mountedBy.map((container) => findVolume(dataDir, container));
-  return [...new Set(sources)].filter((source) => source !== "");
-}
-
-/** The source of the mount that holds a container's dataDir. Empty if there is none. */
-function findVolume(dataDir: string, { mounts }: MountingContainer): string {
-  const around = mounts.filter(({ target }) => withSlash(dataDir).startsWith(withSlash(target)));
-  const [innermost] = around.toSorted((a, b) => b.target.length - a.target.length);
-  return innermost?.source ?? "";
+  return [...new Set(mountedBy.flatMap(({ mounts }) => locateFolder(dataDir, mounts) || []))];
 }

@@ -9,6 +9,7 @@ import {
   serverLines,
 } from "../../support/compose-builder.ts";
 import { cfg, logOf } from "../../support/log-builder.ts";
+import { withThird, writers } from "../../support/setups.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const compose = (...lines: readonly string[]) => ({ "docker-compose.yml": `${["services:", ...lines].join("\n")}\n` });
@@ -129,6 +130,11 @@ testRule("no-such-host", {
       name: "one service lacks the network of the others",
       files: composeFile({ ...onNetworkZk, zk3: officialServices()["zk3"] }),
       finding: { severity: "error", ids: [3], isolated: ["zk3"], hosts: ["zk1", "zk2"], evidence: ["compose.yaml:4"] },
+    },
+    {
+      name: "a container has another address than its line",
+      files: writers.script("official", withThird({ address: "172.28.0.99" }, "address")),
+      finding: { severity: "error", ids: [3], hosts: ["172.28.0.13"], missed: ["cedar"] },
     },
   ],
 });

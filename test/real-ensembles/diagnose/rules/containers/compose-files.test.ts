@@ -14,7 +14,8 @@ sampleEach([["2182:2181"], ["[::1]:2182:2181"], [{ target: 2181, published: "218
   "a client that uses the host's port is reported if the port is written as %j",
   async (port) => {
     const diagnoseClient = (CONNECT: string) => {
-      const files = composeFile(officialServices({}, { ports: [port] }), { app: { environment: { CONNECT } } });
+      const { zk2 } = officialServices({}, { ports: [port] });
+      const files = composeFile({ ...officialServices(), zk2 }, { app: { environment: { CONNECT } } });
       return run(["diagnose", "compose.yaml"], { files });
     };
     expect(await diagnoseClient("zk2:2182")).toMatchObject({ code: 1, out: expect.stringContaining("zk2:2182") });

@@ -373,7 +373,10 @@ describe("docker run without --name", () => {
 
   test("is not blamed for the missing list of another container", async () => {
     const findings = await findingsOf({ "run.sh": commands("", "", list) });
-    expect(findings).toMatchObject([{ kind: "no-server-list", hosts: [], evidence: [{ line: 1 }, { line: 2 }] }]);
+    expect(findings).toMatchObject([
+      { kind: "no-server-list", hosts: [], evidence: [{ line: 1 }, { line: 2 }] },
+      { kind: "stand-alone", sids: [1, 2], explained: true },
+    ]);
   });
 });
 

@@ -1,5 +1,6 @@
 import { followerEntries, serverLog, srvr, startEntry, terminal } from "../../support/case-inputs.ts";
 import { type LogEntry, logOf, refusedEntry } from "../../support/log-builder.ts";
+import { withThird, writers } from "../../support/setups.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const running = ["$ zkServer.sh start", "Starting zookeeper ... STARTED", "$ jps", "2311 QuorumPeerMain", "2400 Jps"];
@@ -230,6 +231,16 @@ testRule("not-running", {
       name: "jps lists no server on one host",
       files: jps(),
       finding: { severity: "error", sids: [2], evidence: ["jps-zk2.txt:1"] },
+    },
+    {
+      name: "a container has exited",
+      files: writers.inspect("official", withThird({ isRunning: false })),
+      finding: { severity: "error", sids: [3], containers: { names: ["cedar"], why: "state" } },
+    },
+    {
+      name: "a Deployment has no replica",
+      files: writers.deployments("official", withThird({ isRunning: false })),
+      finding: { severity: "error", sids: [3], containers: { names: ["cedar"], why: "replicas" } },
     },
   ],
 });

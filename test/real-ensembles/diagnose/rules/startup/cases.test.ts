@@ -1,5 +1,6 @@
 import { followerEntries, serverLog, srvr, startEntry, terminal, threeServers } from "../../support/case-inputs.ts";
 import { type LogEntry, logOf } from "../../support/log-builder.ts";
+import { withThird, writers } from "../../support/setups.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const standalone: LogEntry = [0, "Either no config or no quorum defined in config, running in standalone mode"];
@@ -27,6 +28,11 @@ testRule("stand-alone", {
       name: "two hosts both answer as standalone",
       files: terminal(srvr("zk1", "standalone"), srvr("zk2", "standalone")),
       finding: { severity: "error", sids: [1, 2] },
+    },
+    {
+      name: "a container that the others list has no list",
+      files: writers.script("official", withThird({ hosts: [] })),
+      finding: { severity: "error", sids: [3], meant: true },
     },
   ],
 });

@@ -1,5 +1,7 @@
 import { configWith } from "../../support/case-inputs.ts";
+import { composeFile, officialServices } from "../../support/compose-builder.ts";
 import { cfg } from "../../support/log-builder.ts";
+import { withThird, writers } from "../../support/setups.ts";
 import { testRule } from "../../support/test-rule.ts";
 
 const onOneHost = (lastElectionPort: number) =>
@@ -68,6 +70,11 @@ testRule("port-collision", {
       finding: { severity: "error", port: 2888 },
       explains: ["port-collision"],
     },
+    {
+      name: "two containers publish the same port",
+      files: writers.script("official", withThird({ hostPort: 2181 })),
+      finding: { severity: "error", sids: [1, 3], port: 2181, containers: ["ash", "cedar"] },
+    },
   ],
 });
 
@@ -80,6 +87,16 @@ testRule("shared-folder", {
       name: "servers on one host use the same folder",
       files: dataFolders("/tmp/zk", "/tmp/zk", "/tmp/zk3"),
       finding: { severity: "error", folder: "/tmp/zk" },
+    },
+    {
+      name: "two containers mount the same volume",
+      files: writers.script("bitnami", withThird({ dataVolume: "ash-data" })),
+      finding: { severity: "error", sids: [1, 3], mounted: "dataDir" },
+    },
+    {
+      name: "containers mount one volume for their transaction logs",
+      files: composeFile(officialServices({}, { volumes: ["log:/datalog"] })),
+      finding: { severity: "error", folder: "/datalog", mounted: "dataLogDir" },
     },
   ],
 });

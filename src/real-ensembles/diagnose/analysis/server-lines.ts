@@ -1,0 +1,257 @@
+/**
+ * Asks one question of a container setup: does each `server.N` line lead to a container that will run, with the id N,
+ * a server list, and data folders of its own?
+ *
+ * Each container's list is followed from that container, because a name resolves only on its networks. For example,
+ * `server.3=zk3:2888:3888` in the list of zk1 gives one `Link`. Its answer is "other-network" if zk3 shares no network
+ * with zk1, and "id" if the id of zk3 is an unset variable. The rules report a no, and the verdict names what is unknown.
+ */
+
+import { hasPlaceholder } from "../../../core/formats/containers/env-variables.ts";
+import { findPodNumber, isStatefulSet } from "../../../core/formats/containers/kubernetes-workloads.ts";
+import {
+  hasHost,
+  hasNames,
+  hostNetwork,
+  type Placement,
+  resolveHost,
+} from "../../../core/formats/containers/placement.ts";
+import { locateFolder } from "../../../core/formats/containers/ports-and-volumes.ts";
+import type { Endpoint } from "../../../core/formats/containers/server-line.ts";
+import { isOwnHost, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
+import { groupBy } from "../../../core/lists.ts";
+import { type ConfigServer, findConfigOwner } from "../evidence/zoo-cfg.ts";
+import { cached, type Facts } from "../facts/facts.ts";
+import { listServerLines } from "../facts/hosts.ts";
+import { type OpenLine, type Unknown, unknowns } from "../model/diagnosis.ts";
+import { isIpAddress, isPodHost, isRemoteHost } from "../parse/addresses.ts";
+import { listSetupServers, type SetupServer } from "./setup-servers.ts";
+
+/**
+ * - "self": the host, such as localhost, is the container that has the list
+ * - "no-name", "bridge": no container has the name, or the default bridge does not resolve it
+ * - "elsewhere": the container with the id is known, and the line does not lead to it
+ * - "no-myid": the image writes the id into a folder that zoo.cfg does not name
+ */
+type No = "self" | "no-name" | "bridge" | "other-network" | "elsewhere" | "stopped" | "no-list" | "no-myid";
+
+export interface Link {
+  readonly from: SetupServer;
+  readonly line: ConfigServer;
+  readonly host: string;
+  readonly answer: "yes" | No | Unknown;
+  /** The container that the line leads to. For "elsewhere", the one that it should lead to. */
+  readonly to?: Placement | undefined;
+  readonly server?: SetupServer | undefined;
+  /** The same text for the servers of one site that are known to share a machine. */
+  readonly machine?: string | undefined;
+}
+
+export function findLinks(facts: Facts, ...answers: readonly Link["answer"][]): Link[] {
+  return cached(followLines, facts).filter(({ answer }) => answers.includes(answer));
+}
+
+/** A server's log or response shows whether it runs, and in which mode. The setup may be of another time. */
+export function hasOwnOutput(sid: number, { loggedSids, quiet, answers }: Facts): boolean {
+  return [...loggedSids, ...quiet].includes(sid) || answers.some((answer) => answer.sid === sid);
+}
+
+function followLines(facts: Facts): Link[] {
+  const servers = listSetupServers(facts);
+  return servers.flatMap((from) =>
+    [...(from.config?.servers.values() ?? [])].flatMap((line) =>
+      line.endpoints.map((endpoint) => followLine({ ...endpoint, from, line, servers }, facts)),
+    ),
+  );
+}
+
+interface Question extends Endpoint {
+  readonly from: SetupServer;
+  readonly line: ConfigServer;
+  readonly servers: readonly SetupServer[];
+}
+
+function followLine(question: Question, facts: Facts): Link {
+  const { from, line, host, servers } = question;
+  const link = { from, line, host };
+  const holder = findHolder(question);
+  const found = isOwnHost(host) ? followOwnHost(question, facts) : followHost(question);
+  if (found === "outside") {
+    // The way to the container is unchecked, but the container itself may be in the input.
+    const server = holder ?? servers.find((one) => one.site === from.site && (one.id ?? one.statedId) === undefined);
+    const answer = server ? judgeServer(server, line.id, facts) : "yes";
+    return { ...link, answer, to: server?.placement, server, machine: normalizeHost(host) };
+  }
+  if (typeof found === "string") return { ...link, answer: found, to: holder?.placement };
+  if (found.stopped) return { ...link, answer: "stopped", to: found };
+  const server = servers.find(({ placement }) => placement === found);
+  if (!server) return { ...link, answer: "container" };
+  if (server.id !== undefined && server.id !== line.id && server.list !== "none")
+    return { ...link, answer: holder ? "elsewhere" : "container", to: holder?.placement };
+  // 0.0.0.0 in a server's own line says nothing about its machine.
+  const machine = server === from ? undefined : "local";
+  return { ...link, answer: judgeServer(server, line.id, facts), to: found, server, machine };
+}
+
+/** The only container of the site with the line's id. */
+function findHolder({ from, line, servers }: Question): SetupServer | undefined {
+  const holders = servers.filter(({ site, id }) => site === from.site && id === line.id);
+  return holders.length === 1 ? holders[0] : undefined;
+}
+
+type Destination = Placement | "outside" | No | Unknown;
+
+function isAlone({ site }: SetupServer): boolean {
+  return site.placements.filter(({ isServer }) => isServer).length === 1;
+}
+
+function followOwnHost(question: Question, { myids, configs }: Facts): Destination {
+  const { from, line, host } = question;
+  const owner = from.id ?? (from.config && findConfigOwner(from.config, myids, configs));
+  if (owner === line.id || (owner === undefined && isWildcard(host))) return from.placement;
+  const networks = [...from.placement.networks.keys()];
+  // As in `network_mode: service:vpn`.
+  if (networks.some((network) => /[$:]/.test(network))) return "network";
+  if (!networks.includes(hostNetwork)) return "self";
+  const holder = findHolder(question)?.placement;
+  if (holder?.networks.has(hostNetwork)) return holder;
+  return holder || isAlone(from) || from.id === undefined ? "outside" : "container";
+}
+
+function followHost(question: Question): Destination {
+  const { from, host, servers } = question;
+  if (hasPlaceholder(host)) return "variable";
+  const found = resolveHost(host, from.placement, from.site);
+  // The servers of another profile may have the same names.
+  const own = found.filter((one) => servers.some(({ placement }) => placement === one));
+  const running = (own.length > 0 ? own : found).filter(({ stopped }) => !stopped);
+  if (running.length > 1) return "container";
+  if (running[0]) return running[0];
+  // While its container is stopped, a name with a domain goes to the DNS of the machine.
+  const hasDomain = host.includes(".") && !isIpAddress(host) && !(from.site.orchestrator && isPodHost(host));
+  if (found[0] && !hasDomain) return found[0];
+  if (from.placement.addedHosts.has(host)) return "outside";
+  const apart = from.site.placements.find((one) => !one.stopped && hasHost(one, host));
+  const isUncertain = from.placement.hasUnknownNetwork || apart?.hasUnknownNetwork;
+  if (apart && [...from.placement.networks.keys()].some(hasNames)) return isUncertain ? "network" : "other-network";
+  if (isIpAddress(host)) return followAddress(question);
+  return hasDomain ? "outside" : followName(question);
+}
+
+/** For an address that no container is known to have. */
+function followAddress(question: Question): Destination {
+  const { from, host, electionPort } = question;
+  const holder = findHolder(question)?.placement;
+  const isNear = addressesOf(from.placement).some((own) => subnetOf(own) === subnetOf(host));
+  if (!holder) return isNear && !isAlone(from) ? "address" : "outside";
+  const isPublished = holder.hostPorts.some((range) => range.from <= electionPort && electionPort <= range.to);
+  // The IPv6 addresses of containers are not read.
+  if (isPublished || holder.networks.has(hostNetwork) || host.startsWith("[")) return "outside";
+  if (addressesOf(holder).length > 0 && !holder.hasUnknownNetwork) return "elsewhere";
+  return isRemoteHost(host) && !isNear ? "outside" : "address";
+}
+
+const addressesOf = ({ networks }: Placement) => [...networks.values()].flat().filter(isIpAddress);
+/** Assumes 24 bits, which only decides between an unchecked address and an unknown one. */
+const subnetOf = (address: string) => address.replace(/\d+$/, "");
+
+/** For a name without a domain that no reachable container has. */
+function followName(question: Question): Destination {
+  const { from, line, host, servers } = question;
+  const { placement, site, config } = from;
+  const isOnHost = placement.networks.has(hostNetwork);
+  if (isAlone(from)) {
+    const bindsName =
+      line.id === from.id && !isOnHost && config?.settings.get("quorumListenOnAllIPs")?.value !== "true";
+    return bindsName ? "name" : "outside";
+  }
+  const holder = findHolder(question);
+  if (!holder && servers.some((one) => one.site !== site && one.id === line.id)) return "outside";
+  if (isOnHost) return "host-network";
+  if (placement.hasUnknownNetwork || holder?.placement.hasUnknownNetwork) return "network";
+  const isWhole = site.placements.filter(({ isServer }) => isServer).length >= (config?.servers.size ?? 0);
+  if (site.orchestrator === "kubernetes") return holder && !site.mayDefine(host) ? "elsewhere" : "service";
+  if (!isWhole || site.mayDefine(host)) return "name";
+  if (![...placement.networks.keys()].some(hasNames)) return "bridge";
+  return site.placements.some(({ name }) => name === host) ? "other-network" : "no-name";
+}
+
+function judgeServer(server: SetupServer, id: number, { myids, configs }: Facts): Link["answer"] {
+  if (server.placement.stopped) return "stopped";
+  if (server.list === "none") return "no-list";
+  const hasMyidFile = myids.some((myid) => !("setup" in myid) && myid.id === id);
+  if (server.id === undefined && server.statedId !== id && !hasMyidFile) return "id";
+  // A zoo.cfg in the input stands for the lists that could not be read.
+  if (server.list === "unknown" && configs.every(({ origin }) => origin !== undefined)) return "list";
+  return hasMyidFile ? "yes" : judgeMyidFolder(server);
+}
+
+function judgeMyidFolder({ dataDir, imageDataDir, mounts, isCertain, setup }: SetupServer): Link["answer"] {
+  if (dataDir === undefined || imageDataDir === undefined || !setup) return "yes";
+  const [read, written] = [dataDir, imageDataDir].map((folder) => locateFolder(folder, mounts));
+  if (dataDir.replace(/\/+$/, "") === imageDataDir.replace(/\/+$/, "") || (read && read === written)) return "yes";
+  // A mounted folder may already have a myid file.
+  return isCertain && read === undefined ? "no-myid" : "id";
+}
+
+/** The running servers that the lines lead to, grouped by machine. Pods share their claims on any machine. */
+export function groupByMachine(facts: Facts): SetupServer[][] {
+  const links = findLinks(facts, "yes", "no-list", "no-myid", "id", "list");
+  const placed = links.flatMap(({ server, machine }) =>
+    server && machine && server.site.orchestrator !== "swarm" ? [{ server, machine }] : [],
+  );
+  const sites = [...new Set(placed.map(({ server }) => server.site))];
+  const groups = groupBy(placed, ({ server, machine }) => `${sites.indexOf(server.site)} ${machine}`);
+  return groups.map((group) => {
+    const servers = new Set(group.map(({ server }) => server));
+    return [...servers].sort((a, b) => (a.id ?? 0) - (b.id ?? 0));
+  });
+}
+
+export interface SharedFolder {
+  readonly folder: string;
+  /** Only transaction logs are shared. */
+  readonly isLogDir: boolean;
+  readonly servers: readonly SetupServer[];
+}
+
+export function findSharedFolders(facts: Facts): SharedFolder[] {
+  return groupByMachine(facts).flatMap((machine) => {
+    const uses = machine.flatMap((server) =>
+      [server.dataDir, server.dataLogDir].flatMap((folder) => {
+        const source = folder && locateFolder(folder, server.mounts);
+        return source ? [{ server, folder, source }] : [];
+      }),
+    );
+    return groupBy(uses, ({ source }) => source).flatMap((group) => {
+      const servers = [...new Set(group.map(({ server }) => server))];
+      const isLogDir = group.every(({ server, folder }) => folder !== server.dataDir);
+      return servers.length > 1 ? [{ folder: group[0].folder, isLogDir, servers }] : [];
+    });
+  });
+}
+
+/** One line for each id that has no answer. A list of one server is that of a standalone server. */
+export function findOpenLines(facts: Facts): OpenLine[] {
+  const links = findLinks(facts, ...unknowns).filter(({ from }) => (from.config?.servers.size ?? 0) > 1);
+  const sharers = findSharedFolders(facts).flatMap(({ servers }) => servers);
+  const sharing = findLinks(facts, "yes").filter(({ server }) => server && sharers.includes(server));
+  const open = [
+    ...links.map(({ line, answer }) => ({ line, unknown: answer as Unknown })),
+    ...sharing.map(({ line }) => ({ line, unknown: "folder" as const })),
+    ...findUnknownPods(facts).map((line) => ({ line, unknown: "container" as const })),
+  ];
+  return groupBy(open, ({ line }) => String(line.id)).map(([{ line, unknown }]) => {
+    const { file, line: number, text } = line.evidence;
+    return { file, line: number, text, sid: line.id, unknown };
+  });
+}
+
+/** The lines that use the Service of a StatefulSet, but name a pod that no workload of the input has. */
+function findUnknownPods({ workloads, configs }: Facts): ConfigServer[] {
+  const sets = workloads.filter(isStatefulSet);
+  const isUnknown = ({ host }: Endpoint) =>
+    sets.some(({ serviceName }) => host.split(".")[1] === serviceName) &&
+    sets.every((set) => findPodNumber(set, host) === undefined);
+  return listServerLines(configs).filter(({ endpoints }) => endpoints.some(isUnknown));
+}

@@ -1,0 +1,208 @@
+import fc from "fast-check";
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+import {
+  composeFile,
+  composeText,
+  images,
+  officialServices,
+  serverLines,
+  services,
+} from "../support/compose-builder.ts";
+import { cfg } from "../support/log-builder.ts";
+import { headlessService, joinDocuments, listVariable, startScript, statefulSet } from "../support/manifest-texts.ts";
+import { healthyMembers, type Image, type Member, withThird, writers } from "../support/setups.ts";
+
+type Files = Record<string, string>;
+
+const diagnose = (files: Files, ...flags: string[]) =>
+  run(["diagnose", ...Object.keys(files).filter((file) => file !== ".env"), ...flags], { files });
+
+/** The exit code, and then the kinds of the findings or what is unknown. */
+async function summarize(files: Files): Promise<string> {
+  const { code, out } = await diagnose(files, "--json");
+  const { findings, verdict } = JSON.parse(out);
+  const unknowns = verdict.doubt?.lines?.map(({ unknown }: { unknown: string }) => unknown) ?? verdict.doubt?.why ?? [];
+  const kinds = findings.map(({ kind }: { kind: string }) => kind);
+  return [code, ...new Set([kinds, unknowns].flat())].join(" ");
+}
+
+/** Each changes one member, given another. */
+const breaks: Record<string, (member: Member, other: Member) => Partial<Member>> = {
+  name: () => ({ name: "oak" }),
+  address: () => ({ address: "172.28.0.99" }),
+  network: () => ({ network: "other" }),
+  "repeated id": (_, other) => ({ id: other.id }),
+  "unlisted id": () => ({ id: 9 }),
+  "unset id": () => ({ id: "$ID" }),
+  list: () => ({ hosts: [] }),
+  folder: (_, other) => ({ dataVolume: other.dataVolume }),
+  "host port": (_, other) => ({ hostPort: other.hostPort }),
+  running: () => ({ isRunning: false }),
+};
+
+const setups = fc
+  .record({
+    form: fc.constantFrom(...(Object.keys(writers) as (keyof typeof writers)[])),
+    image: fc.constantFrom(...(Object.keys(images) as Image[])),
+    size: fc.constantFrom(3, 5),
+    link: fc.constantFrom(...Object.keys(breaks)),
+    victim: fc.nat(4),
+    prefersAddresses: fc.boolean(),
+  })
+  .filter(({ form, link }) => form !== "deployments" || !["address", "host port"].includes(link));
+
+test("a healthy setup exits with 0, and none with one broken link does", async () => {
+  const property = fc.asyncProperty(setups, async ({ form, image, size, link, victim, prefersAddresses }) => {
+    const needsNames = link === "name" || form === "deployments";
+    const members = healthyMembers(size, link === "address" || (prefersAddresses && !needsNames) ? "address" : "name");
+    expect(await summarize(writers[form](image, members))).toBe("0");
+
+    const [member, other] = [victim, victim + 1].map((index) => members[index % size]) as [Member, Member];
+    const broken = members.map((one) => (one === member ? { ...one, ...breaks[link]?.(one, other) } : one));
+    expect((await diagnose(writers[form](image, broken))).code).toBeOneOf([1, 4]);
+  });
+  await fc.assert(property, sampleRuns(400));
+});
+
+const withFields = (fields: (id: number) => object, list = serverLines()) =>
+  services((id) => ({ image: images.official, environment: { ZOO_MY_ID: id, ZOO_SERVERS: list }, ...fields(id) }));
+const withList = (list: string) => composeFile(officialServices({ ZOO_SERVERS: list }));
+const generated = composeText(withFields(() => ({}), serverLines("demo-zk").replaceAll(":2888", "-1:2888")));
+const addedHosts = ["zk1:10.0.0.1", "zk2:10.0.0.2", "zk3:10.0.0.3"];
+const onePort = { ports: ["2181:2181"], volumes: ["./data:/data"] };
+const onMachines = (id: number) => ({
+  ports: ["2888:2888", "3888:3888"],
+  volumes: ["./data:/data"],
+  environment: { ZOO_MY_ID: id, ZOO_SERVERS: serverLines("10.0.0.").replace(`10.0.0.${id}`, "0.0.0.0") },
+});
+const mountedConfig = (dataDir: string, ...volumes: string[]) => ({
+  ...composeFile(
+    services((id) => ({
+      image: images.official,
+      environment: { ZOO_MY_ID: id },
+      volumes: ["./zoo.cfg:/conf/zoo.cfg", ...volumes.map((volume) => volume.replace("#", `${id}`))],
+    })),
+  ),
+  "zoo.cfg": cfg([1, 2, 3]).replace(/dataDir=.*/, `dataDir=${dataDir}`),
+});
+const withoutList = (environment: (id: number) => object) =>
+  composeFile({
+    east: { image: images.official, environment: environment(1) },
+    west: { image: images.official, environment: environment(2) },
+  });
+const { zk1, zk2 } = officialServices();
+
+test.each<[string, Files, string]>([
+  ["generated names", { "compose.yaml": `name: demo\n${generated}` }, "0"],
+  ["the generated names of another project", { "compose.yaml": `name: shop\n${generated}` }, "1 no-such-host"],
+  ["generated names, and no name for the project", { "compose.yaml": generated }, "4 name"],
+  ["generated names, in a folder with the project's name", { "demo/compose.yaml": generated }, "0"],
+  ["a profile that is left out", writers.compose("official", withThird({ isRunning: false })), "1 not-running"],
+  [
+    "IPv6 addresses",
+    composeFile(
+      withFields(
+        (id) => ({ networks: { n: { ipv4_address: `10.5.0.${id}` } } }),
+        serverLines("[fd00::").replaceAll(":2888", "]:2888"),
+      ),
+    ),
+    "0",
+  ],
+  ["an unset host", withList(serverLines().replace("zk3", "$HOST")), "4 variable"],
+  ["addresses that Docker assigns", withList(serverLines("172.18.0.")), "4 address"],
+  ["swapped hosts", withList(serverLines().replace(/zk([23])/g, (_, id) => `zk${5 - id}`)), "1 no-such-host"],
+  ["names on the host's network", composeFile(officialServices({}, { network_mode: "host" })), "4 host-network"],
+  ["names on the default bridge", composeFile(officialServices({}, { network_mode: "bridge" })), "1 no-such-host"],
+  [
+    "extra hosts on the bridge",
+    composeFile(officialServices({}, { network_mode: "bridge", extra_hosts: addedHosts })),
+    "0",
+  ],
+  ["one of three servers", composeFile({ zk1 }), "0"],
+  ["two of three servers", composeFile({ zk1, zk2 }), "4 name"],
+  ["a proxy in place of a server", composeFile({ zk1, zk2, zk3: { image: "haproxy" } }), "4 container"],
+  ["one port and one folder", composeFile(officialServices({}, onePort)), "1 port-collision shared-folder"],
+  [
+    "one port and one folder in Swarm",
+    composeFile(officialServices({}, { ...onePort, deploy: { placement: {} } })),
+    "0",
+  ],
+  ["one port and one folder on three machines", composeFile(withFields(onMachines)), "0"],
+  ["one port on three addresses", composeFile(withFields((id) => ({ ports: [`127.0.0.${id}:2181:2181`] }))), "0"],
+  [
+    "a port that another service takes",
+    composeFile(
+      withFields((id) => ({ ports: [`808${id}:8080`] })),
+      { ui: { image: "ui", ports: ["8082:80"] } },
+    ),
+    "1 port-collision",
+  ],
+  [
+    "one folder for transaction logs",
+    composeFile(officialServices({}, { volumes: ["log:/datalog"] })),
+    "1 shared-folder",
+  ],
+  [
+    "one folder and a start command",
+    composeFile(officialServices({}, { volumes: ["d:/data"], command: "up.sh" })),
+    "4 folder",
+  ],
+  [
+    "one folder and an unset dataDir",
+    composeFile(officialServices({ ZOO_DATA_DIR: "$DIR" }, { volumes: ["d:/data"] })),
+    "4 folder",
+  ],
+  [
+    "one folder that an override file replaces",
+    {
+      ...composeFile(officialServices({}, { volumes: ["d:/data"] })),
+      "compose.override.yaml": composeText(services((id) => ({ volumes: [`d${id}:/data`] }))),
+    },
+    "0",
+  ],
+  ["a mounted zoo.cfg", mountedConfig("/data"), "0"],
+  ["a mounted zoo.cfg with another dataDir", mountedConfig("/srv/zk"), "1 myid-missing"],
+  ["another dataDir, which is mounted", mountedConfig("/srv/zk", "./zk#:/srv/zk"), "4 id"],
+  ["one volume for both of these folders", mountedConfig("/srv/zk", "d#:/srv/zk", "d#:/data"), "0"],
+  ["different ids and an empty list", withoutList((id) => ({ ZOO_MY_ID: id, ZOO_SERVERS: "" })), "1 no-server-list"],
+  ["neither ids nor a list", withoutList(() => ({})), "0"],
+])("a Compose project with %s gets its answer", async (_, files, expected) => {
+  expect(await summarize(files)).toBe(expected);
+});
+
+test("an open line is named with its place, in each language", async () => {
+  const files = withList(serverLines().replace("zk3", "$HOST"));
+  const say = async (language: string) => (await diagnose(files, "--lang", language)).out.replace(/\s+/g, " ");
+  expect(await say("en")).toContain(
+    "server.3 (compose.yaml:2) could not be checked: the host has a variable that is not set.",
+  );
+  expect(await say("zh-CN")).toContain("无法检查 server.3（compose.yaml:2）：主机名中有未设置的变量。");
+});
+
+test("an exited container that another has replaced is left out", async () => {
+  const members = healthyMembers(3);
+  const old = { ...(members[2] as Member), name: "old", hosts: ["ash", "beech", "old"], isRunning: false };
+  expect(await summarize(writers.inspect("official", [old, ...members]))).toBe("0");
+  expect(await summarize(writers.inspect("official", [{ ...old, isRunning: true }, ...members]))).toMatch(/^1 /);
+});
+
+test("a relative folder is not the same after a cd", async () => {
+  const members = healthyMembers(3).map((member) => ({ ...member, dataVolume: "$PWD/data" }));
+  const script = writers.script("official", members)["up.sh"];
+  expect(await summarize({ "up.sh": script })).toBe("1 shared-folder");
+  expect(await summarize({ "up.sh": script.replace(/^docker.*--name (\w+)/gm, "cd /srv/$1\n$&") })).toBe("0");
+});
+
+test("the Services of Deployments must be in the input", async () => {
+  const documents = writers.deployments("official", healthyMembers(3))["zk.yaml"].split("---\n");
+  const withoutServices = documents.filter((document) => !document.includes("kind: Service"));
+  expect(await summarize({ "zk.yaml": joinDocuments(...withoutServices) })).toBe("4 service");
+});
+
+test("a line with the Service of a StatefulSet must name one of its pods", async () => {
+  const manifest = joinDocuments(headlessService, statefulSet(3, startScript + listVariable(3)));
+  expect(await summarize({ "zk.yaml": manifest })).toBe("0");
+  expect(await summarize({ "zk.yaml": manifest.replaceAll("=zk-", "=zookeeper-") })).toBe("4 container");
+});
