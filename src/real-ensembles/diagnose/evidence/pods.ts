@@ -45,6 +45,8 @@ export interface ListedPod {
   readonly ensemble: PodEnsemble | null;
   /** The names of the pods that `ensemble` counts as ready. */
   readonly readyPods: readonly string[];
+  /** The list has another set of ZooKeeper pods in this namespace. The two may be one ensemble, or two. */
+  readonly isInOneOfSeveralSets: boolean;
 }
 
 const transientState =
@@ -92,15 +94,25 @@ export function readPodLists(document: Document): Map<number, ListedPod> {
     rows.push({ at, namespace: row.namespace ?? namespace, name: row.name, isReady: row.isReady, isWhole });
   }
   const ensembles = groupBy(rows, (one) => `${one.namespace}/${workloadOf(one.name)}`);
+  const sets = ensembles.filter(
+    (group) => /zoo|zk/.test(group[0].name) && group.some(({ name }) => name !== group[0].name),
+  );
   return new Map(
     ensembles.flatMap((group) => {
+      const isInOneOfSeveralSets = sets.some((other) => other !== group && other[0].namespace === group[0].namespace);
       const last = new Map(group.map((one) => [one.name, one]));
       const readyPods = [...last.values()].filter((one) => one.isReady).map(({ name }) => name);
       const ready = readyPods.length;
       const isKnown = last.size > 1 && group.every((one) => one.isWhole);
       return group.map(({ at, namespace, name }): [number, ListedPod] => [
         at,
-        { namespace, name, readyPods, ensemble: isKnown ? { namespace: namespace ?? "", ready, of: last.size } : null },
+        {
+          namespace,
+          name,
+          readyPods,
+          isInOneOfSeveralSets,
+          ensemble: isKnown ? { namespace: namespace ?? "", ready, of: last.size } : null,
+        },
       ]);
     }),
   );

@@ -17,7 +17,10 @@ export function collectServerNames(facts: Facts): ServerName[] {
   // If zk-1.log is known to be from server 1, then zk-2.log is from server 2.
   const numberings = new Set(confirmedLogs.map(({ first, sid }) => numberingOf(first.file, sid)));
   const shown = new Set([...confirmedLogs.map(({ sid }) => sid), ...quiet, ...myids.flatMap(({ id }) => id ?? [])]);
-  const hosts = answers.flatMap(({ host, sid }) =>
+  // A pod that runs may be of another StatefulSet than the one with the same number that has a problem.
+  const troubled = new Set([...kills, ...answers.filter(({ mode }) => mode === "unready")].map(({ sid }) => sid));
+  const naming = answers.filter(({ mode, sid }) => mode !== "running" || !troubled.has(sid));
+  const hosts = naming.flatMap(({ host, sid }) =>
     sid === undefined || host === undefined ? [] : [{ sid, name: stripDeploymentSuffix(host) }],
   );
   const killed = kills.flatMap(({ name, sid }) =>

@@ -57,3 +57,25 @@ slowTest("a rolling update that does not wait for the previous pod explains the 
 test.each(["zk-0 1/1 Running 0 5m", "zk-0   1/1     Running   0   5m"])("the pod's name is read from %j", (row) => {
   expect(readPodNames(row)).toEqual(["zk-0"]);
 });
+
+const setOf = (name: string, state: string) => [0, 1, 2].map((pod) => `${name}-${pod}  ${state}  0  9m`);
+
+async function describePods(...rows: readonly string[]) {
+  const { out } = await run(["diagnose", "-"], { stdin: `$ kubectl get pods\n${rows.join("\n")}\n` });
+  return out.replace(/\s+/g, " ");
+}
+
+test.each([
+  ["0/1  Pending", "1/1  Running", "Servers zk-0, zk-1 and zk-2 were never started"],
+  ["0/1  Running", "1/1  Running", "Servers zk-0, zk-1 and zk-2 are running, but are not ready"],
+  ["0/1  Pending", "0/1  Evicted", "Servers zk-0, zk-1 and zk-2 were never started"],
+])("of two StatefulSets, the one with %s is named beside one with %s", async (state, otherState, heading) => {
+  const report = await describePods(...setOf("fastzk", otherState), ...setOf("zk", state));
+  expect(report).toContain(heading);
+  expect(report).not.toContain("No client is served");
+});
+
+test("the pods of another program leave no doubt about the quorum", async () => {
+  const report = await describePods(...setOf("kafka", "1/1  Running"), ...setOf("zk", "0/1  Pending"));
+  expect(report).toContain("No client is served");
+});

@@ -116,6 +116,9 @@ function toFinding(group: readonly [SystemKill, ...SystemKill[]], facts: Facts):
   // An image built for another CPU usually works under emulation, just slowly.
   const isOnlySlow = by === "emulated" && !facts.kills.some((kill) => kill.by === "crashed");
   const [unit, ...others] = new Set(group.map((kill) => kill.unit));
+  const pods = group.flatMap(({ sid, pod }) =>
+    pod?.isInOneOfSeveralSets && sid !== undefined ? { sid, name: pod.name } : [],
+  );
   return findingFromFiles(isOnlySlow ? "note" : "error", sids, evidence, {
     kind: "killed",
     by,
@@ -123,6 +126,7 @@ function toFinding(group: readonly [SystemKill, ...SystemKill[]], facts: Facts):
     code,
     ...(unit !== undefined && others.length === 0 && { unit }),
     pod: firstPodName(group),
+    ...(pods.length > 0 && { pods }),
     // The pod list may be older or newer than logs that show a working leader.
     ensemble: determineLeadership(facts).isSeen ? null : countReadyPods(findPod(group[0], facts), facts),
   });
@@ -131,6 +135,7 @@ function toFinding(group: readonly [SystemKill, ...SystemKill[]], facts: Facts):
 function countReadyPods(pod: ListedPod | undefined, facts: Facts): PodEnsemble | null {
   if (!pod?.ensemble) return null;
   const isListed = facts.configs.some(({ servers }) => servers.size > 0);
+  if (pod.isInOneOfSeveralSets && !isListed) return null;
   const of = Math.max(pod.ensemble.of, isListed ? facts.members.participants.length : 0);
   const state =
     (isListed ? assessByName(pod, pod.ensemble, facts) : undefined) ?? assessByCount(pod.ensemble.ready, of, facts);
