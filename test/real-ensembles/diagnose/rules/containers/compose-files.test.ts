@@ -75,3 +75,18 @@ test("standard input is not merged with the files of the current folder", async 
   const ran = await run(["simulate", "-"], { stdin: fromVariable, files: { ".env": `LIST=${serverLines()}` } });
   expect(ran).toMatchObject({ code: 2, err: expect.stringContaining("no server list") });
 });
+
+test("a class name in a long variable does not make a Compose file a log", async () => {
+  const lines = (text: string) => `|\n        ${text.replaceAll(" ", "\n        ")}`;
+  const extra = "sslQuorum=true serverCnxnFactory=org.apache.zookeeper.server.NettyServerCnxnFactory tickTime=2000";
+  const service = (id: number) => `  zk${id}:
+    image: zookeeper:3.9
+    environment:
+      ZOO_MY_ID: ${id}
+      ZOO_SERVERS: ${lines(serverLines())}
+      ZOO_CFG_EXTRA: ${lines(extra)}
+`;
+  const files = { "compose.yaml": `services:\n${[1, 2, 3].map(service).join("")}` };
+  const { code, out } = await run(["diagnose", "compose.yaml"], { files });
+  expect([code, out]).toEqual([0, "No problem found in 1 file with 3 configurations.\n"]);
+});
