@@ -67,6 +67,17 @@ export function mentionsZooKeeper({ fields }: KubernetesObject): boolean {
 
 export const kustomizationNames: readonly string[] = ["kustomization.yaml", "kustomization.yml", "Kustomization"];
 
+/** What a kustomization does to the names and the number of its pods. */
+export interface Kustomization {
+  readonly folder: string;
+  /** The normalized paths of its files and folders. */
+  readonly resources: readonly string[];
+  readonly isRenaming: boolean;
+  readonly namespace: string | undefined;
+  /** A patch without a name may be for any workload. */
+  readonly replicas: readonly { readonly name: unknown; readonly count: number }[];
+}
+
 export function isKustomization(file: string): boolean {
   return kustomizationNames.includes(file.replace(/^.*[/\\]/s, ""));
 }
