@@ -153,18 +153,22 @@ async function checkLateClicks(session, viewport) {
 async function checkDueScene(session) {
   const page = await session.open(urlOf(session, "7.1"), { reducedMotion: "no-preference" });
   await page.evaluate(() => {
-    const timers = [];
-    const clearTimeout = (id) => delete timers[id - 1];
-    Object.assign(globalThis, { timers, clearTimeout, setTimeout: (run, ms) => timers.push({ run, ms }) });
+    // The timers of scenes are held back. Each is its own id.
+    const minSceneMs = 400;
+    const held = new Set();
+    const { setTimeout: set, clearTimeout: clear } = globalThis;
+    const hold = (run) => held.add(run) && run;
+    globalThis.held = held;
+    globalThis.setTimeout = (run, ms) => (ms >= minSceneMs ? hold(run) : set(run, ms));
+    globalThis.clearTimeout = (id) => held.delete(id) || clear(id);
   });
   await clickServer(page, 3);
-  const isSceneTimer = "({ ms }) => ms >= 400";
-  await page.waitForFunction(`timers.some(${isSceneTimer})`);
-  await page.evaluate(`(async () => {
+  await page.waitForFunction(() => globalThis.held.size > 0);
+  await page.evaluate(async () => {
     document.querySelector(".forward").click();
     await Promise.resolve();
-    for (const { run } of timers.filter(${isSceneTimer})) run();
-  })()`);
+    for (const run of [...globalThis.held]) run();
+  });
   await checkShown(session, page, /^Restart S3 \/ .*Take your next step/);
 }
 
