@@ -58,6 +58,9 @@ sampleEach([
   ["Five servers start in reverse order.", "5 --start 5,4,3,2,1"],
   ["Three servers. All have zxid 5 except server 1, which has zxid 6.", "3 --zxid 6,5,5"],
   ["Three servers. S3 was the leader. Who wins?", "3 --leader 3 --fail 3"],
+  [`${crashed} S3 recovers and rejoins.`, "5 --leader 3 --fail 3 --restart 3"],
+  ["Three servers. S3 leads. S3 is cut off. S3 comes back.", "3 --leader 3 --partition 3/1,2 --heal"],
+  ["三台服务器，3号是leader，3号暂停，3号恢复。", "3 --leader 3 --pause 3 --resume 3"],
   ["Three servers. S3 leads. S3 almost crashes.", "3 --leader 3"],
   ["三台服务器，3号是leader，2个客户端断开连接。", "3 --leader 3"],
 ])("%j is read rightly or refused", async (text, flags) => {
