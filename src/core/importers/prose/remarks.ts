@@ -35,6 +35,7 @@ const labelledNumber =
 const statements = {
   order: "[0-9](,|、| ?(-?>|→) ?| then | and )s?[0-9]{1,2}(?![0-9])|<IN_TURN>|<IN_TURN_ZH>|revers|scending|[倒逆]序",
   value: "(<FIELD>|weights?|权重)( (is|are|of|was|were)( all)? |<IS_ZH>|[ (])?[0-9]",
+  values: "<FIELD>[^0-9]{0,30}<VALUE><AND><VALUE>",
   setting: "^(quorum|ticktime|initlimit|synclimit|observers?|group)[:=][0-9]",
   property: "<FIELD>|leader|\\bleads|observ|weight|观察|权重",
   // "ZK 3.8" and "Windows Server 2019" name no server.
@@ -55,7 +56,7 @@ const statements = {
 export function mayChangeResult(line: string, serverCount: number, hasLeader: boolean): boolean {
   const text = line.normalize("NFKC").replace(labelledNumber, "_");
   const has = (name: keyof typeof statements) => says(statements[name], text);
-  if (statesOtherSize(text, serverCount) || has("value") || has("setting")) return true;
+  if (statesOtherSize(text, serverCount) || has("value") || has("values") || has("setting")) return true;
   if (has("order") && says(`${startWords}|order|顺序`, text)) return true;
   const namesServer = has("server") || has("sidFirst") || has("sidLast");
   if (namesServer && has("property")) return true;

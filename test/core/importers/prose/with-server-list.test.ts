@@ -64,6 +64,7 @@ sampleEach([
   "Booted as 3 > 1 > 2",
   "They were started in reverse",
   "All zxids are 5 by now",
+  "Their ZXIDs in the order 12 and 11",
   "S3 has the highest zxid",
   "S3 has been the leader since Monday",
   "After S2 crashed",
