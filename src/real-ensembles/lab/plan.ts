@@ -9,6 +9,7 @@ import { hasOwnLists } from "../../core/trace/cluster/member-lists.ts";
 import type { ResultEvent, TraceEvent } from "../../core/trace/format/events.ts";
 import type { StepKind } from "../../core/trace/parse-step.ts";
 import type { History } from "../../core/zab/transaction-history.ts";
+import { emptyLog, lastZxidOf, logUpTo } from "../../core/zab/transaction-log.ts";
 import { epochOf, makeZxid } from "../../core/zxid.ts";
 import type { Disk } from "./data-files.ts";
 import { LabError, type LabProblem } from "./errors.ts";
@@ -53,7 +54,6 @@ export function planLab(cluster: Cluster): Plan {
   const problem = checkLabRun(expected, servers, results);
   if (problem) throw new LabError(problem);
 
-  const histories = [...buildInitialHistories({ ...cluster, servers })].filter(([, history]) => !isEmpty(history));
   const { tickTime, initLimit, syncLimit, minNotificationInterval, maxNotificationInterval } = cluster.timing;
   const hasOwnTicks = (["tickTime", "initLimit", "syncLimit"] as const).some(
     (name) => cluster.timing[name] !== defaultTiming[name],
@@ -74,7 +74,7 @@ export function planLab(cluster: Cluster): Plan {
       "# The data files that the lab writes have no digests.",
       "digest.enabled=false",
     ],
-    disks: new Map([...histories.map(([sid, history]) => [sid, toDisk(history)] as const), ...(prelude?.disks ?? [])]),
+    disks: planDisks({ ...cluster, servers }, prelude),
     ...(prelude && { prelude }),
     changedZxids: isChanged ? servers.map(({ sid, zxid }) => ({ sid, zxid })) : [],
     zxidsChangeResult: results.some((result, index) => rolesOf(result) !== rolesOf(asWritten[index])),
@@ -116,6 +116,23 @@ function simulateWrites(cluster: Cluster, initial: InitialWrites | undefined): W
   return trackWrites(events, sidsOf(serving ?? []), initial);
 }
 
+/** An empty server gets no files. */
+function planDisks(cluster: Cluster, prelude: Prelude | undefined): Map<number, Disk> {
+  const histories = buildInitialHistories(cluster);
+  const disks = new Map<number, Disk>();
+  for (const [sid, history] of histories) if (!isEmpty(history)) disks.set(sid, toDisk(history));
+  if (!prelude) return disks;
+
+  // The leader's epoch must begin with the writes of its past, or a server that joins later would delete them.
+  const earlier = logUpTo(histories.get(prelude.leader)?.log ?? emptyLog, makeZxid(prelude.epoch));
+  for (const [sid, disk] of prelude.disks) {
+    // The others lack the last of these writes, so that the leader wins the prelude's election.
+    const log = sid === prelude.leader ? earlier : logUpTo(earlier, lastZxidOf(earlier) - 1n);
+    disks.set(sid, earlier.length === 0 ? disk : toDisk({ ...disk, snapshot: 0n, log }));
+  }
+  return disks;
+}
+
 function isEmpty({ zxid, acceptedEpoch }: History): boolean {
   return zxid === 0n && acceptedEpoch === 0;
 }
@@ -123,7 +140,7 @@ function isEmpty({ zxid, acceptedEpoch }: History): boolean {
 /** Older transactions are treated as part of the snapshot. */
 const maxLoggedTransactions = 10_000;
 
-function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: History): Disk {
+function toDisk({ currentEpoch, acceptedEpoch, snapshot, log: runs }: Pick<History, keyof Disk>): Disk {
   const log: bigint[] = [];
   for (const { first, last } of runs.toReversed()) {
     for (let zxid = last; zxid >= first && log.length <= maxLoggedTransactions; zxid--) log.push(zxid);

@@ -51,6 +51,12 @@ test("zxids in the initial leader's own epoch stay as they are", async () => {
   expect(disks.get(1)).toEqual({ currentEpoch: 3, acceptedEpoch: 3, snapshot: 0x3_0000_0001n, log: [] });
 });
 
+test("the initial leader begins its epoch with the writes of the past, and wins by the last of them", async () => {
+  const { disks } = await plan({ servers: withZxids("1:2", "2:1", "2:1"), leader: 3, steps: [{ start: [1] }] });
+  const [first, second] = [0x1_0000_0001n, 0x1_0000_0002n];
+  expect([1, 2, 3].map((sid) => disks.get(sid)?.log)).toEqual([[first, second], [first], [first, second]]);
+});
+
 test("without an initial leader, the disks have the scenario's zxids, and an empty server gets no files", async () => {
   const { disks, prelude } = await plan({ servers: withZxids("1:2", "2:1", 0) });
   expect(prelude).toBeUndefined();
