@@ -1,4 +1,7 @@
 import { expect, test } from "vitest";
+import { TraceView, type ZooKeeperView } from "../../../src/core/trace/trace-view.ts";
+import { findWriteChanges, logChangesIn } from "../../../src/core/views/animation/write-changes.ts";
+import { run as runScenario } from "../../../src/index.ts";
 import { run } from "../../cli/fake-io.ts";
 
 async function tell(line: string, scenario?: object): Promise<string> {
@@ -25,6 +28,17 @@ test("the details keep the TRUNC of a write that comes back at once", async () =
   expect(await tell(`explain ${sentAgain} --full`)).toContain(
     "not committed the transaction with zxid 8 yet, and sends it again",
   );
+});
+
+test("on the page, a write that comes back at once does not leave the server's log", async () => {
+  const changesOf = async (zxid: number) => {
+    const servers = [10, 7, 7, zxid, 7].map((last, index) => ({ sid: index + 1, zxid: last }));
+    const trace = await runScenario({ servers, leader: 1, steps: [{ start: [4] }] });
+    const changes = logChangesIn(findWriteChanges(new TraceView(trace as ZooKeeperView["trace"])));
+    return changes.map(({ added, removed }) => `+${added} -${removed}`);
+  };
+  expect(await changesOf(8)).toEqual(["+9,10 -"]);
+  expect(await changesOf(11)).toEqual(["+ -11,11"]);
 });
 
 const withReach = (before: object, ...after: object[]) => ({

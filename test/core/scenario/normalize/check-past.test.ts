@@ -10,6 +10,7 @@ test.each([
   ["1:9,1:8,2:1", "--leader 3 --down 1 --restart 1", "epoch 2 began on a quorum", "--zxid 1:9,1:8,2:1 --epoch 1,2,2"],
   ["1:10,1:9,1:9", "--leader 3 --write 1 --start 1", "S1 has zxid 1:10", "--zxid 1:10,1:9,1:9 --epoch 1,2,2"],
   ["10,-,9", "--leader 3 --start 1", "S2 has the assumed zxid 10", "--zxid 10,9,9"],
+  ["2:2,3:1,2:2", "--leader 1 --write 2 --start 2", "S2 is in epoch 3", "--zxid 2:2,3:1,2:2 --epoch 4,3,4"],
   ["1:1,1:1,2:1", "--leader 1 --start 3", "S3 is in epoch 2", "--zxid 1:1,1:1,2:1 --epoch 3,3,2"],
   [
     "1:9,1:8,1:8,2:1,1:7",
