@@ -29,7 +29,6 @@ import {
   maxRatio,
   paddedLogBytes,
 } from "../src/real-ensembles/archives/unpack-limit.ts";
-import { maxZeroedBytes } from "../src/real-ensembles/data-directories/data-files/log-scanner.ts";
 import { maxConfigLength, maxHeadLines } from "../src/real-ensembles/diagnose/input/peek.ts";
 import { maxBytesWithoutText } from "../src/real-ensembles/files/file-system.ts";
 import * as lab from "../src/real-ensembles/lab/plan.ts";
@@ -106,7 +105,6 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "election lines read ahead to find members and clock skew": [readAheadPerLog, totalReadAhead],
   "size of a configuration file": [maxConfigLength],
   "items of a shell `for` loop": [maxLoopItems],
-  "consecutive zeros in a transaction log": [maxZeroedBytes],
   addresses: [maxTargets],
   "size of one answer": [maxResponseBytes],
   "bytes before the first text": [maxBytesWithoutText],

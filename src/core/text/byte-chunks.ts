@@ -30,3 +30,17 @@ export function looksLikeText(chunk: Uint8Array): boolean {
   // UTF-16 text has zeros.
   return controlBytes.length * 20 < sample.length || controlBytes.every((byte) => byte === 0);
 }
+
+/** Compares four bytes at a time, because the padding of a transaction log has 64 MiB. */
+export function countLeadingZeros(bytes: Uint8Array): number {
+  const { length } = bytes;
+  const view = new DataView(bytes.buffer, bytes.byteOffset, length);
+  let at = 0;
+  while (at + 4 <= length && view.getInt32(at, true) === 0) at += 4;
+  while (at < length && bytes[at] === 0) at++;
+  return at;
+}
+
+export function isAllZeros(bytes: Uint8Array): boolean {
+  return countLeadingZeros(bytes) === bytes.length;
+}

@@ -128,7 +128,7 @@ export class RestartableReader {
     try {
       yield* bytes.next(to - bytes.at);
     } finally {
-      // The caller may stop early, as at the padding of a transaction log.
+      // The caller may stop early, as at the damage in a transaction log.
       await this.#suspend(bytes);
     }
   }

@@ -1,6 +1,6 @@
 import { deflateRawSync, inflateRawSync } from "node:zlib";
 import { InputError } from "../../core/errors/input-error.ts";
-import { looksLikeText } from "../../core/text/byte-chunks.ts";
+import { isAllZeros, looksLikeText } from "../../core/text/byte-chunks.ts";
 import { type ArchiveEntry, type ArchiveListing, headLengthFor, type MemoryBudget, maxMegabytes } from "./archive.ts";
 import { RestartableReader, SequentialReader } from "./byte-reader.ts";
 import type { ByteSource } from "./byte-stream.ts";
@@ -84,7 +84,7 @@ function toEntry(
     isSparse,
     head: () => inflateRawSync(taken.head),
     async *rest() {
-      for (const part of taken.more) yield inflateRawSync(part);
+      for (const part of taken.more) yield typeof part === "number" ? zeros.subarray(0, part) : inflateRawSync(part);
       if (taken.length >= length) return;
       if (!parts) throw new InputError([{ file, fault: ["longPipe", maxMegabytes] }]);
       yield* parts.part(from + taken.length, from + length);
@@ -99,13 +99,17 @@ function keyOf(name: Uint8Array): string {
 /** Each chunk is compressed separately. */
 interface BufferedFile {
   readonly head: Uint8Array;
-  readonly more: readonly Uint8Array[];
+  /** A number stands for that many zeros. */
+  readonly more: readonly (Uint8Array | number)[];
   /** Uncompressed. */
   readonly length: number;
 }
 
 const emptyDeflated = deflateRawSync(new Uint8Array(0));
 const partBytes = 1 << 20;
+/** One for the start of a transaction log, and one for data that follows a run of zeros. */
+const maxTransactionParts = 2;
+const zeros = new Uint8Array(partBytes);
 
 /** @param keepsMore also keep more than the head of a log, as far as the budget allows */
 async function bufferFile(
@@ -120,21 +124,25 @@ async function bufferFile(
   const packed = (part: Uint8Array) => budget.keep(deflateRawSync(part, { level: isGzip ? 0 : 1 }));
   const head = firstBytes.length > 0 ? packed(firstBytes) : emptyDeflated;
   if (head.length === 0) return { head: emptyDeflated, more: [], length: 0 };
-  const more: Uint8Array[] = [];
+  const more: (Uint8Array | number)[] = [];
   let { length } = firstBytes;
-  const wanted = keepsMore ? countBytesToKeep(firstBytes, fileLength) : 0;
+  let partsLeft = keepsMore ? countPartsToKeep(firstBytes) : 0;
+  const wanted = partsLeft > 0 ? fileLength : 0;
   while (length < wanted && budget.hasRoomForWholeFiles) {
     const part = await bytes.take(Math.min(wanted - length, partBytes));
     if (part.length === 0) break;
-    more.push(packed(part));
+    if (isAllZeros(part)) more.push(part.length);
+    else if (partsLeft-- > 0) more.push(packed(part));
+    else break;
     length += part.length;
   }
   return { head, more, length };
 }
 
-function countBytesToKeep(firstBytes: Uint8Array, fileLength: number): number {
+/** Parts that have only zeros take no memory, and do not count. */
+function countPartsToKeep(firstBytes: Uint8Array): number {
   // A server with many transaction logs after its snapshot has short ones. The rest of each is padding.
-  if (detectDataFile(firstBytes) === "log") return Math.min(fileLength, partBytes);
-  const mayBeLog = looksLikeGzip(firstBytes) || looksLikeText(firstBytes) || firstBytes.every((byte) => byte === 0);
-  return mayBeLog ? fileLength : 0;
+  if (detectDataFile(firstBytes) === "log") return maxTransactionParts;
+  const mayBeLog = looksLikeGzip(firstBytes) || looksLikeText(firstBytes) || isAllZeros(firstBytes);
+  return mayBeLog ? Number.POSITIVE_INFINITY : 0;
 }

@@ -24,7 +24,7 @@ async function open(files: Record<string, Uint8Array>) {
   return { contents, keep, countPasses: () => bytesRead / packed.length };
 }
 
-test("short transaction logs are read in any order without unpacking the archive again", async () => {
+test("short transaction logs are read to their end, in any order, without unpacking the archive again", async () => {
   const used = 100_000;
   const logs = ["log.3", "log.2", "log.1"].map((name) => {
     return [name, paddedLog(Buffer.alloc(used, `\xff\x01${name}`, "latin1"), 2 << 20)] as const;
@@ -32,8 +32,8 @@ test("short transaction logs are read in any order without unpacking the archive
   const { contents, countPasses } = await open(Object.fromEntries(logs));
   for (const [name, log] of logs.toReversed()) {
     const parts: Uint8Array[] = [];
-    for await (const part of contents.raw(name, name).part(0, used)) parts.push(new Uint8Array(part));
-    expect(Buffer.concat(parts).equals(log.subarray(0, used))).toBe(true);
+    for await (const part of contents.raw(name, name).part(0)) parts.push(new Uint8Array(part));
+    expect(Buffer.concat(parts).equals(log)).toBe(true);
   }
   expect(countPasses()).toBe(1);
 });
@@ -41,7 +41,7 @@ test("short transaction logs are read in any order without unpacking the archive
 slowTest("the padding of a transaction log is not cached, but can be read", async () => {
   const log = paddedLog(Buffer.from("a transaction with the text of a znode\n".repeat(100)), 8 << 20);
   const { contents, keep } = await open({ "log.1": log });
-  expect(keep).toHaveBeenCalledTimes(2);
+  expect(keep).toHaveBeenCalledTimes(1);
   const parts: Uint8Array[] = [];
   for await (const part of contents.raw("log.1", "log.1").part(0)) parts.push(new Uint8Array(part));
   expect(Buffer.concat(parts).equals(log)).toBe(true);

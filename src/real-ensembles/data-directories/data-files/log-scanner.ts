@@ -1,3 +1,4 @@
+import { isAllZeros } from "../../../core/text/byte-chunks.ts";
 import { adler32, matchesChecksum } from "./adler32.ts";
 import { hasSignature } from "./data-file.ts";
 
@@ -20,8 +21,6 @@ export const zxidOffset = 12;
 export const timeOffset = 20;
 export const typeOffset = 28;
 export const endMarker = "B";
-/** Longer runs of zeros count as padding. Reading all 64 MiB of it would be slow, above all in a compressed archive. */
-export const maxZeroedBytes = 512 << 10;
 
 /**
  * Follows FileTxnLog.FileTxnIterator.next. Records pass through in chunks, so no length in the file decides how much
@@ -47,7 +46,6 @@ export class LogScanner {
   #bodyBytes = 0;
   #checksum = 1;
   #end: LogEnd | undefined;
-  #bytesToSearch = maxZeroedBytes;
 
   constructor(onTransaction: (zxid: bigint, timeMs: number) => void) {
     this.#onTransaction = onTransaction;
@@ -65,10 +63,8 @@ export class LogScanner {
       if (this.#filled === size) this.#finishPart();
     }
     if (this.#end === "damaged") return false;
-    const afterEnd = chunk.subarray(at, at + this.#bytesToSearch);
-    this.#bytesToSearch -= afterEnd.length;
-    this.hasUnreadData ||= afterEnd.some((byte) => byte !== 0);
-    return !this.hasUnreadData && this.#bytesToSearch > 0;
+    this.hasUnreadData ||= !isAllZeros(chunk.subarray(at));
+    return !this.hasUnreadData;
   }
 
   /** Call this after the last chunk. */

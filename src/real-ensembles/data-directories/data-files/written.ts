@@ -1,12 +1,12 @@
 /** Finds the writes that a disk's files hold. Unlike a server, it reads on after damage. */
 
+import { countLeadingZeros } from "../../../core/text/byte-chunks.ts";
 import { compareZxids, counterOf, epochOf } from "../../../core/zxid.ts";
 import { adler32, matchesChecksum } from "./adler32.ts";
 import { type DataFile, parseDataFileName } from "./data-file.ts";
 import {
   defaultMaxRecordBytes,
   endMarker,
-  maxZeroedBytes,
   partBytes,
   timeOffset,
   txnHeaderBytes,
@@ -141,10 +141,16 @@ async function findRecords(file: DataFile, onRecord: (header: TxnHeader) => void
   let filled = 0;
   let at: number = partBytes.header;
   let skipped = 0;
-  const isInPadding = () => skipped - rest.length > maxZeroedBytes;
+
+  /** A record begins with zeros too, but its length is never 0. */
+  const skipZeros = () => {
+    const count = Math.max(0, countLeadingZeros(bytes.subarray(at, filled)) - partBytes.start);
+    at += count;
+    skipped += count;
+  };
 
   const searchUpTo = (limit: number) => {
-    while (at < limit && !isInPadding()) {
+    while (at < limit) {
       if (isIntactRecord(view, at, filled)) {
         onRecord(readTxnHeader(view, at));
         at += measureRecord(view, at);
@@ -156,6 +162,7 @@ async function findRecords(file: DataFile, onRecord: (header: TxnHeader) => void
       if (skipped < minRecordBytes) rest.start[skipped] = byte;
       skipped++;
       if (byte !== 0) rest.length = skipped;
+      else if (skipped - rest.length > minRecordBytes) skipZeros();
     }
   };
 
@@ -167,7 +174,6 @@ async function findRecords(file: DataFile, onRecord: (header: TxnHeader) => void
       filled = bytes.length;
       // A record that begins later may end in the next chunk.
       searchUpTo(filled - maxRecordBytes);
-      if (isInPadding()) return rest;
       bytes.copyWithin(0, at);
       filled -= at;
       at = 0;

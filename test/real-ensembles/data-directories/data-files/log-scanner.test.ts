@@ -1,9 +1,8 @@
-import { expect } from "vitest";
+import { expect, test } from "vitest";
 import { adler32 } from "../../../../src/real-ensembles/data-directories/data-files/adler32.ts";
 import {
   defaultMaxRecordBytes,
   LogScanner,
-  maxZeroedBytes,
   parseLastLoggedZxid,
 } from "../../../../src/real-ensembles/data-directories/data-files/log-scanner.ts";
 import { concat, int32, int64, utf8, withLength } from "../../../../src/real-ensembles/lab/jute.ts";
@@ -40,18 +39,15 @@ sampleEach([
 
 sampleEach([
   ["a little padding", zeros, true],
-  ["long padding", new Uint8Array(maxZeroedBytes + 12), false],
+  ["long padding", new Uint8Array(2 << 20), true],
   ["unread data", unreadEnd, false],
   ["damage", next.with(0, 1), false],
 ])("a log is read on only while its rest can matter: after %s", (_, rest, readsOn) => {
   expect(new LogScanner(() => {}).push(concat(log, rest))).toBe(readsOn);
 });
 
-sampleEach([
-  [maxZeroedBytes - 100, true],
-  [maxZeroedBytes + 100, false],
-])("data after %i zeros is noticed: %s", (count, isNoticed) => {
+test.each([12, 13, 14, 15, 1 << 20, 5 << 20])("one byte of data after %i zeros is noticed", (count) => {
   const scanner = new LogScanner(() => {});
-  scanner.push(concat(log, new Uint8Array(count), next));
-  expect(scanner.hasUnreadData).toBe(isNoticed);
+  scanner.push(concat(log, new Uint8Array(count), Uint8Array.of(1), zeros));
+  expect(scanner.hasUnreadData).toBe(true);
 });

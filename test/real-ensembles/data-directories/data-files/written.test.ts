@@ -37,6 +37,13 @@ slowTest("a damaged last record counts as a write, or as an unread end", async (
   }
 });
 
+test.each([1, 11, 45, 46, 57, 5 << 20])("the writes after %i zeros are found", async (count) => {
+  const log = logOf(9);
+  const at = offsetOfRecord(5);
+  const { runs } = await read(Buffer.concat([log.subarray(0, at), new Uint8Array(count), log.subarray(at)]), 65_536);
+  expect(logText(runs)).toBe("1:1-1:9");
+});
+
 test("a repaired log need not reach a record that a crash has cut short", async () => {
   const { hasUnreadEnd, logEnds } = await read(logOf(9).subarray(0, offsetOfRecord(9) - 5));
   expect([hasUnreadEnd, logEnds.get(name)]).toEqual([false, makeZxid(1, 8)]);
