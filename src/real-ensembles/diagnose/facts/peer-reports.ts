@@ -43,6 +43,7 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
     first: pointOf(first),
     last: pointOf(last),
     isDeparture,
+    isOneSided: isDeparture || isClosedUnnoticed(sid, log, facts.logs),
   });
   const failed = log.peers.unreachable.get(sid);
   if (failed) {
@@ -55,6 +56,12 @@ function findLoss(sid: number, log: ServerLog, facts: Known): LostContact | unde
   // After a reconfiguration, a follower may have no election connections, so only its leader notices that it is gone.
   const departure = log.roles.followers.departed.get(sid) ?? findExitSeenByFollowers(sid, log, facts.logs);
   return departure && toLoss(departure, true);
+}
+
+/** A firewall can reset a connection, but does not close it. */
+function isClosedUnnoticed(sid: number, peer: ServerLog, logs: readonly ServerLog[]): boolean {
+  const isClosed = peer.peers.broken.get(sid)?.last.text.includes("EOFException") ?? false;
+  return isClosed && !logs.some((own) => own.sid === sid && own.peers.broken.has(peer.sid));
 }
 
 /**

@@ -1,7 +1,6 @@
 import { isKnownSid } from "../membership/member.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { LogRecord } from "../records.ts";
-import { isAbortedByTakenPort } from "./second-process.ts";
 
 /** Both ends of a connection log its end within this many ms, even if their clocks differ a little. */
 const sameBreakMs = 5000;
@@ -16,32 +15,32 @@ interface Connections {
   readonly heard: Set<number>;
   /** The peers whose last connection was reset, and not closed. */
   readonly reset: Set<number>;
+  /** The peers whose connection has ended since their last vote. */
+  readonly lost: Set<number>;
   readonly brokenMs: Map<number, number>;
   /** When the process first refused the peer, since that peer last heard from it. */
   readonly refusingSinceMs: Map<number, number>;
   /** The time of the last line, once the process has logged a state or a vote. At level WARN, it logs neither. */
   activeMs: number | undefined;
-  /** Whether an earlier process has logged a state or a vote. */
-  readonly followsActive: boolean;
-  /** Whether that process may still run, because this one found the client port in use. */
-  isSecond: boolean;
 }
 
-function createConnections(isStartLogged: boolean, earlier: Connections | undefined): Connections {
+function createConnections(isStartLogged: boolean): Connections {
   return {
     isOpen: isStartLogged ? new Map() : undefined,
     heard: new Set(),
     reset: new Set(),
+    lost: new Set(),
     brokenMs: new Map(),
     refusingSinceMs: new Map(),
     activeMs: undefined,
-    followsActive: earlier !== undefined && mayHaveConnections(earlier),
-    isSecond: false,
   };
 }
 
-function mayHaveConnections({ activeMs, isSecond }: Connections): boolean {
-  return activeMs !== undefined || isSecond;
+function recordBreak({ isOpen, lost, reset }: Connections, peer: number, { cause = "" }: LogRecord): void {
+  isOpen?.set(peer, false);
+  if (lost.size < maxPeers) lost.add(peer);
+  if (!/Connection reset/.test(cause)) reset.delete(peer);
+  else if (reset.size < maxPeers) reset.add(peer);
 }
 
 export function isRefused({ entry, cause = "" }: LogRecord): boolean {
@@ -56,7 +55,7 @@ export class ConnectionWatch {
     const { sid, entry } = record;
     let own = this.#servers.get(sid);
     if (!own || entry.kind === "start") {
-      own = createConnections(entry.kind === "start", own);
+      own = createConnections(entry.kind === "start");
       this.#servers.set(sid, own);
     }
     const showsState = entry.kind === "notification" || entry.kind === "state" || entry.kind === "phase";
@@ -66,17 +65,13 @@ export class ConnectionWatch {
         if (entry.from === sid) break;
         own.isOpen?.set(entry.from, true);
         own.reset.delete(entry.from);
+        own.lost.delete(entry.from);
         if (this.#servers.has(entry.from)) own.heard.add(entry.from);
         this.#servers.get(entry.from)?.refusingSinceMs.delete(sid);
         break;
       case "broken":
-        own.isOpen?.set(entry.to, false);
-        if (!/Connection reset/.test(record.cause ?? "")) own.reset.delete(entry.to);
-        else if (own.reset.size < maxPeers) own.reset.add(entry.to);
+        recordBreak(own, entry.to, record);
         if (this.#servers.has(entry.to)) own.brokenMs.set(entry.to, ms);
-        break;
-      case "failure":
-        own.isSecond ||= own.followsActive && isAbortedByTakenPort(record);
         break;
       case "unreachable": {
         const peer = this.#servers.get(entry.to);
@@ -90,7 +85,7 @@ export class ConnectionWatch {
   /** Whether `sid` ended the connection without logging it. A running server logs each connection that it closes. */
   isClosedUnnoticed(sid: number, { sid: peer, cause = "" }: LogRecord, ms: number): boolean {
     const own = this.#servers.get(sid);
-    if (!own || !mayHaveConnections(own) || !/EOFException|Connection reset/.test(cause)) return false;
+    if (own?.activeMs === undefined || !/EOFException|Connection reset/.test(cause)) return false;
     // A connection that never carried a vote may have ended at a proxy, or at the wrong port.
     const other = this.#servers.get(peer);
     if (other?.isOpen && !other.heard.has(sid)) return false;
@@ -110,6 +105,11 @@ export class ConnectionWatch {
 
   wasReset(sid: number, peer: number): boolean {
     return this.#servers.get(peer)?.reset.has(sid) ?? false;
+  }
+
+  /** Whether a process that has not been replaced since has lost its connection to `sid`. */
+  wasLost(sid: number): boolean {
+    return [...this.#servers.values()].some(({ lost }) => lost.has(sid));
   }
 
   hasNeverReached(sid: number, peer: number): boolean {

@@ -63,7 +63,39 @@ function looksUntilEnd(states: ServerStates, sid: number, lastMs: number, { last
 
 function markGone(states: ServerStates, sid: number, losses: readonly LostContact[]): void {
   if (states.isOut(sid)) return;
-  const seenMs = states.lastSeenMs(sid) ?? Number.NEGATIVE_INFINITY;
+  const lastSeenMs = states.lastSeenMs(sid) ?? Number.NEGATIVE_INFINITY;
+  const disputed = losses.filter((loss) => loss.last.ms < lastSeenMs && isNeverAnswered(states, sid, loss));
+  const outweighing = disputed.filter((loss) => outweighsLastLines(states, sid, loss, lastSeenMs));
+  markAbsence(states, sid, losses, Math.min(lastSeenMs, ...outweighing.map(({ last }) => last.ms)));
+
+  const open = disputed.find(({ isOneSided }) => isOneSided);
+  if (!open || !states.keepsRole(sid)) return;
+  states.append({ sid, state: "unknown", ms: open.last.ms, evidence: open.last });
+  states.disputed.push(sid);
+}
+
+/** Whether the server's log keeps its role after the loss, and neither that log nor a peer shows a return. */
+function isNeverAnswered(states: ServerStates, sid: number, { by, last }: LostContact): boolean {
+  const { reports, excerpts } = states.context;
+  if (!states.keepsRole(sid) || excerpts.has(by)) return false;
+  if (reports.get(sid)?.contacts.some(({ to }) => to > last.ms + outOfOrderMs)) return false;
+  const changes = states.changesOf(sid);
+  const showsElection = changes.some(({ state }) => state === "starting" || state === "looking");
+  return !(showsElection && changes.some(({ ms }) => ms > last.ms));
+}
+
+/**
+ * Lines after a loss may come from a clock that is ahead. But if the peer's log ends before them, that log may also have
+ * been copied before the server returned.
+ */
+function outweighsLastLines(states: ServerStates, sid: number, loss: LostContact, lastSeenMs: number): boolean {
+  if (lastSeenMs - loss.last.ms <= outOfOrderMs) return true;
+  const watchedUntilMs = states.context.lastLineMs.get(loss.by) ?? loss.last.ms;
+  return loss.isOneSided && states.finalState(sid) === "serving" && watchedUntilMs - lastSeenMs >= minSurvivalMs;
+}
+
+/** @param seenMs the last sign of life that counts */
+function markAbsence(states: ServerStates, sid: number, losses: readonly LostContact[], seenMs: number): void {
   const proofs = losses.filter((loss) => loss.last.ms >= seenMs && provesAbsence(states, sid, loss, seenMs));
   const lines = proofs.flatMap(({ first, last }) => [first, last]).filter(({ ms }) => ms >= seenMs);
   const [first] = lines.sort((a, b) => a.ms - b.ms);

@@ -13,6 +13,8 @@ export interface LostContact {
   readonly last: LogPoint;
   /** A leader lost its connection to this follower, or the other followers did. Otherwise, attempts to connect failed. */
   readonly isDeparture: boolean;
+  /** The peer saw a connection end. A running server logs that too, but this one's log does not. */
+  readonly isOneSided: boolean;
   /** Set if the attempts timed out. The first began at this time, seconds before it was logged. */
   readonly firstAttemptMs?: number;
 }

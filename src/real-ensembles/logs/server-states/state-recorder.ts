@@ -1,7 +1,6 @@
 import type { LogPoint } from "../election-summary.ts";
 import { isBeforeStart } from "../patterns/startup-errors.ts";
 import type { Entry, LogRecord } from "../records.ts";
-import { isAbortedByTakenPort } from "./second-process.ts";
 import { outOfOrderMs } from "./timed-record.ts";
 
 /**
@@ -34,6 +33,8 @@ export interface StateChange {
   readonly isLeader?: boolean;
   /** Set if `ms` is only the earliest or the latest time at which the state can have begun. */
   readonly bound?: "earliest" | "latest" | undefined;
+  /** Whether the process logged its own end. One that gets a signal does not. */
+  readonly isExit?: boolean;
 }
 
 export interface LoggedChange extends StateChange {
@@ -60,8 +61,8 @@ export interface RecordedServer {
   hasJustLeft: boolean;
   /** Set if the first thing that the log shows is the end of a role in which the server served. */
   firstRole: { readonly isLeader: boolean; readonly end: LogPoint } | undefined;
-  /** True from a start that failed because the port was taken, until the exit of that process. */
-  hasSecondProcess: boolean;
+  /** Whether the log shows another process than the one that is starting. */
+  mayRunTwice: boolean;
   /** The line before the last "LOOKING", unless another state has been logged since. */
   beforeLooking: LogPoint | undefined;
 }
@@ -133,7 +134,7 @@ export class StateRecorder {
       isLoadingSnapshot: false,
       hasJustLeft: false,
       firstRole: undefined,
-      hasSecondProcess: false,
+      mayRunTwice: false,
       beforeLooking: undefined,
     };
     this.servers.set(sid, server);
@@ -216,6 +217,7 @@ export class StateRecorder {
       evidence,
       isLeader: shown.isLeader ?? false,
       bound: shown.bound,
+      isExit: shown.isExit ?? false,
       last: evidence,
       isDoubtful: shown.state === "synchronizing" && !hasPhases,
     });
@@ -235,18 +237,12 @@ function hasServed({ role, reason, joining }: Extract<Entry, { kind: "left" }>):
   return reason.startsWith("Exception when") && !joining;
 }
 
-/** Starting a server that already runs is neither a restart nor a stop, so this also takes that start back. */
-function isFromSecondProcess(record: LogRecord, server: RecordedServer): boolean {
-  const { changes } = server;
-  if (changes.length > 1 && changes.at(-1)?.state === "starting" && isAbortedByTakenPort(record)) {
-    changes.pop();
-    server.hasSecondProcess = true;
-    return true;
-  }
-  if (record.entry.kind === "start") server.hasSecondProcess = false;
-  if (record.entry.kind !== "exit" || !server.hasSecondProcess) return false;
-  server.hasSecondProcess = false;
-  return true;
+/** Starting a server that already runs is neither a restart nor a stop. */
+function isFromSecondProcess({ entry, isPortTaken }: LogRecord, server: RecordedServer): boolean {
+  const state = server.changes.at(-1)?.state;
+  if (entry.kind === "start") server.mayRunTwice = state !== undefined;
+  else server.mayRunTwice ||= state !== "starting";
+  return isPortTaken === true && server.mayRunTwice;
 }
 
 /** A new process may log a vote before its first "LOOKING". That line does not show the old process at work. */
@@ -263,12 +259,13 @@ function forgetLooking(server: RecordedServer): void {
   (changes.at(-1) as LoggedChange).last = beforeLooking;
 }
 
-type ShownState = Pick<StateChange, "state" | "isLeader" | "bound">;
+type ShownState = Pick<StateChange, "state" | "isLeader" | "bound" | "isExit">;
 
 const running: ShownState = { state: "running" };
 const starting: ShownState = { state: "starting" };
 const looking: ShownState = { state: "looking" };
 const down: ShownState = { state: "down" };
+const exited: ShownState = { state: "down", isExit: true };
 const downByNow: ShownState = { state: "down", bound: "latest" };
 const joining: ShownState = { state: "synchronizing" };
 const elected: ShownState = { state: "synchronizing", isLeader: true };
@@ -282,7 +279,7 @@ function stateShownBy(entry: Entry, server: RecordedServer): ShownState | undefi
     case "start":
       return starting;
     case "exit":
-      return down;
+      return exited;
     case "look":
       return looking;
     case "timeout":

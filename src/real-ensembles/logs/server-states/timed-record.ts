@@ -13,6 +13,11 @@ export interface TimedRecord {
    * idle, and a firewall or a wrong address is in the way.
    */
   readonly unresponsive?: readonly number[];
+  /**
+   * The servers without a log that refuse connections by now, although no running server has seen them end. Either they
+   * are down, or the addresses that their peers use are wrong.
+   */
+  readonly refusing?: readonly number[] | undefined;
 }
 
 /**

@@ -1,0 +1,56 @@
+/** The start command runs again while the server runs, and both processes write to one log. */
+
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { sample } from "../../../support/tiers.ts";
+import { readSpecialLogs } from "../support/special-logs.ts";
+import { busyRecordings, cutEach, filesOf, type Line, readMoments } from "./busy.ts";
+
+async function diagnose(files: Record<string, string>) {
+  return JSON.parse((await run(["diagnose", ...Object.keys(files), "--json"], { files })).out);
+}
+
+test.each([
+  [["zk1.log", "zk2.log", "zk3.log"]],
+  [["zk3.log"]],
+])("real second starts in %j are warnings, and stop nobody", async (names) => {
+  const logs = Object.entries(readSpecialLogs("started-again")).filter(([name]) => names.includes(name));
+  const { service, incidents, findings } = await diagnose(Object.fromEntries(logs));
+  expect([service.leader, service.following, incidents]).toEqual([3, [1, 2], []]);
+  expect(findings).toMatchObject(names.map(() => ({ kind: "cannot-bind", severity: "warning", serves: true })));
+});
+
+const secondProcess = [
+  "INFO  [main:QuorumPeerMain@152] - Starting quorum peer, myid=SID",
+  "INFO  [main:NIOServerCnxnFactory@660] - binding to port /0.0.0.0:2181",
+  "ERROR [main:QuorumPeerMain@114] - Unexpected exception, exiting abnormally\njava.net.BindException: Address already in use",
+  "ERROR [main:ServiceUtils@42] - Exiting JVM with code 1",
+];
+
+/** Puts a line of the second process before each of four consecutive messages, from the given part of the log on. */
+function addSecondProcess(lines: readonly Line[], sid: number, part: number): Line[] {
+  const messages = lines.filter(({ text }) => /^\d{4}-/.test(text));
+  const isServing = ({ text }: Line) => text.includes(" - broadcast");
+  const running = messages.slice(messages.findIndex(isServing) + 1);
+  const next = running.slice(Math.floor(running.length * part)).slice(0, secondProcess.length);
+  const spansRestart =
+    (next.at(-1)?.ms ?? 0) - (next[0]?.ms ?? 0) > 5000 || next.some(({ text }) => /\[main/.test(text));
+  if (next.length < secondProcess.length || spansRestart) return [...lines];
+  return lines.flatMap((line) => {
+    const message = secondProcess[next.indexOf(line)]?.replace("SID", String(sid));
+    return message ? [{ ms: line.ms, text: `${line.text.slice(0, 23)} [myid:${sid}] - ${message}\n` }, line] : line;
+  });
+}
+
+test.each(sample(busyRecordings))("a second process changes no incident of %s, whenever it runs", async (recording) => {
+  const logs = readMoments(recording).at(-1)?.logs ?? new Map();
+  const listIncidents = async (files: Record<string, string>) => {
+    const { incidents } = await diagnose(files);
+    return incidents.map(({ kind, sids, from, to, cause }: Record<string, unknown>) => [kind, sids, from, to, cause]);
+  };
+  const expected = await listIncidents(filesOf(logs));
+  for (const part of [0.1, 0.5, 0.9]) {
+    const files = filesOf(cutEach(logs, (lines, sid) => addSecondProcess(lines, sid, part)));
+    expect(await listIncidents(files), `after ${part} of each log`).toEqual(expected);
+  }
+});
