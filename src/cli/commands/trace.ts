@@ -140,7 +140,7 @@ async function printElectionTrace(
   const printer = await createTracePrinter(await loadProtocol(), shownOptions, output, context, () => ({
     elections: count,
   }));
-  const { shown, elections, divergences, outdated } = await traceElections(
+  const { shown, elections, divergences, outdated, refusing } = await traceElections(
     logs,
     options.all ? "all" : wanted,
     printWhileRead(printer, output),
@@ -154,6 +154,7 @@ async function printElectionTrace(
   if (elections === 0) notices.note(messages.noElection);
   else if (shown < elections && wanted === null) notices.note(messages.picked(shown, elections));
   if (outdated) notices.notify({ kind: "outdated-leader", ...outdated });
+  if (refusing.length > 0) notices.notify({ kind: "refusing", sids: refusing });
   notices.end();
   if (divergences > 0) notices.note(messages.diverged(divergences));
   return exitCode.done;

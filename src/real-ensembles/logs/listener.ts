@@ -16,6 +16,8 @@ export type LogNotice =
   | { readonly kind: "disks-not-read"; readonly command: string }
   /** The logs show that `leader` led at `at`, but not that it still does. */
   | { readonly kind: "outdated-leader"; readonly leader: number; readonly at: string }
+  /** These servers have no log, and refuse connections at the end. */
+  | { readonly kind: "refusing"; readonly sids: readonly number[] }
   /** `elections` is the total number. */
   | { readonly kind: "last-election-only"; readonly elections: number };
 

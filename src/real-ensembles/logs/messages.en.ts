@@ -140,6 +140,8 @@ export const messages = (program: string) => ({
     `note: showing the last of ${total} elections. To list them, run "${program} trace … --list". To explain another one, run "${program} explain … --election N"`,
   outdatedLeader: (leader: number, at: string) =>
     `note: S${leader} led at ${at}, but the later lines do not show that it still does. Give the complete logs, or ask the servers with "${program} status"`,
+  refusing: (sids: readonly number[]) =>
+    `note: ${servers(sids)} ${pluralForm(sids, "refuses", "refuse")} connections. Either ${pluralForm(sids, "that server is", "those servers are")} down, or the server lines in zoo.cfg have wrong addresses or ports. To tell which, give the logs of all servers`,
   disksNotRead: (command: string) => `note: reading the server logs. To read the data directories instead: ${command}`,
   reading: (megabytes: number) => `reading: ${megabytes} MB`,
 

@@ -89,6 +89,8 @@ export const messages = (program: string): LogMessages => ({
     `注意：这是 ${of} 次选举中的最后一次；${program} trace … --list 列出全部，${program} explain … --election N 说明其中某一次`,
   outdatedLeader: (leader, at) =>
     `注意：${at} 时 S${leader} 是 Leader，但从之后的行看不出它是否仍是。请提供完整的日志，或用 ${program} status 询问服务器`,
+  refusing: (sids) =>
+    `注意：${servers(sids)} 拒绝连接。可能是没有运行，也可能是 zoo.cfg 的 server 行写错了地址或端口。提供所有服务器的日志才能分辨`,
   disksNotRead: (command) => `注意：这里读的是服务器的运行日志。要改读数据目录：${command}`,
   reading: (megabytes) => `正在读取：${megabytes} MB`,
 

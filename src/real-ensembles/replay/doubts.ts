@@ -13,6 +13,8 @@ export class Doubts {
   readonly lostLeaders = new LostLeaders();
   /** These servers may have stopped together, or may still work. The doubt ends once one is seen to run. */
   unresponsive: readonly number[] = [];
+  /** A quorum of servers without a log, of which only refusals suggest that they are down. Empty if they are fewer. */
+  refusing: readonly number[] = [];
   readonly #logged: ReadonlySet<number>;
   readonly #departures: ReadonlyMap<LogRecord, number>;
   readonly #lastOwnRecordMs = new Map<number, number>();
@@ -50,7 +52,7 @@ export class Doubts {
 
   #isDoubtful(server: ServerResult, isObserver: boolean, servers: readonly ServerResult[]): boolean {
     const { sid, state } = server;
-    if (this.#hasOutlivedLog(server, servers)) return true;
+    if (this.refusing.includes(sid) || this.#hasOutlivedLog(server, servers)) return true;
     // Nobody connects to an observer, so only its own log shows that it is down.
     if (state === "DOWN") return isObserver && !this.#logged.has(sid);
     if (this.unresponsive.includes(sid)) return true;

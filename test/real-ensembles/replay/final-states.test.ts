@@ -156,8 +156,8 @@ test.each<[string, Script, number | null]>([
   expect(trace([election(3, 1), 5000, script], withObserver).result.leader).toBe(leader);
 });
 
-test("a removed leader is inferred to be down after the handover, if its log has only a setting", () => {
+test("a removed leader is inferred to follow after the handover, if its log has only a setting", () => {
   const setting = S3.logs({ kind: "interval", which: "min", ms: 200 });
   const takesOver = [S1.reconfigures([1, 2]), S1.is("LEADING")];
-  expect(trace([setting, S1.elects(3), 5000, takesOver]).finalStates[2]).toBe("DOWN?");
+  expect(trace([setting, S1.elects(3), 5000, takesOver]).finalStates[2]).toBe("FOLLOWING?");
 });

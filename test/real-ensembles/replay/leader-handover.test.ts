@@ -44,6 +44,14 @@ describe("a leadership handover without an election", () => {
     ]);
   });
 
+  test("the removed leader has not stopped, even if its log is missing", async () => {
+    const events = (await trace({ "a.log": logOf(1), "b.log": logOf(2) }, "--all")).trimEnd().split("\n");
+    const changes = events
+      .map((text) => JSON.parse(text) as Event)
+      .filter(({ type, sid }) => type === "state" && sid === 3);
+    expect(changes.at(-1)).toMatchObject({ from: "LEADING", to: "FOLLOWING", reason: "reconfigured", inferred: true });
+  });
+
   test("the handover appears in the list of elections", async () => {
     const list = JSON.parse(await trace(files, "--list", "--json")) as { outcome: Event; looking: Event[] }[];
     expect(list.map(({ outcome }) => outcome)).toMatchObject([

@@ -96,7 +96,7 @@ describe("in a handover from S3 to S2", () => {
     const { result, statesOf, finalStates } = trace([before, script]);
     expect(result).toMatchObject({ leader: 2, servers: [{ leader: 2 }, { leader: 2 }, {}] });
     expect(statesOf(1)).toBe("LOOKING FOLLOWING");
-    expect(finalStates).toEqual(["FOLLOWING", "LEADING", "DOWN"]);
+    expect(finalStates).toEqual(["FOLLOWING", "LEADING", "FOLLOWING?"]);
   });
 
   test.each([
@@ -110,7 +110,7 @@ describe("in a handover from S3 to S2", () => {
 
   test("a follower without a log keeps running", () => {
     const script = [S2.joins(3, 1), S2.is("LEADING")];
-    expect(trace(script).finalStates).toEqual(["FOLLOWING?", "LEADING", "DOWN"]);
+    expect(trace(script).finalStates).toEqual(["FOLLOWING?", "LEADING", "FOLLOWING?"]);
   });
 
   test("an old leader with a log changes only when that log says so", () => {

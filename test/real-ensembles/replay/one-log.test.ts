@@ -18,8 +18,8 @@ test("the table of a leader that was cut off does not say that the service is do
   expect(out).not.toContain("clients cannot write");
 });
 
-test("explain still says that there is no leader if the peers refuse connections", async () => {
-  expect(await outputOf("explain", "logs/swapped-ports/zookeeper-3.log", "--brief")).toContain("only 1 of 3");
+test("peers that only refuse connections may have a leader", async () => {
+  expect(await outputOf("explain", "logs/swapped-ports/zookeeper-3.log", "--brief")).toContain("S3 has no leader.");
 });
 
 test("old votes that form a quorum are a join, not an election", async () => {

@@ -127,7 +127,7 @@ function printLogs(...logs: LogEntry[][]): Promise<string> {
   return print({ ...Object.fromEntries(files), "zoo.cfg": cfg(logs.map((_, index) => index + 1)) });
 }
 
-const plainFix = /^(?!.*Start order).*\nCaution: before you start or repair[^\n]*\nFix: Start S1 and S2\.\n/s;
+const plainFix = /^(?!.*Start order).*\nCaution: before you start or repair[^\n]*\nFix: Start S1 and S2\.\s/s;
 
 test("an ordinary outage gets no order", async () => {
   expect(await printLogs(servesFirst(1), servesFirst(2), [...servesFirst(3), ...waits(100, 3, zxid, [1, 2])])).toMatch(
