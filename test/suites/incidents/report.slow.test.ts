@@ -47,7 +47,7 @@ test("a report without lasting problems begins with the present, and puts findin
     /^The ensemble works at the end of the logs: S3 leads, and S1 and S2 follow\. Earlier, the ensemble had 1 outage\. 19:03:03 to 19:03:43: No client could write for 40 s\. Cause: S1 and S2 stopped\..* Resolved \[other-epoch\]: S1 sent leader S3 an acknowledgement/,
   );
   expect(text).not.toMatch(/version-2|running/);
-  expect(code).toBe(1);
+  expect(code).toBe(0);
 });
 
 test("the story is also told in Chinese", async () => {

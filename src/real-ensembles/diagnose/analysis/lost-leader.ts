@@ -5,6 +5,7 @@
 
 import { sidsOf, sortUnique } from "../../../core/lists.ts";
 import { isKnownSid } from "../../logs/membership/member.ts";
+import { isServingLeader } from "../../logs/server-states/server-states.ts";
 import { outOfOrderMs } from "../../logs/server-states/timed-record.ts";
 import { type Facts, findingFromLogs, partitionWindowMs } from "../facts/facts.ts";
 import { determineLeadership } from "../facts/leadership.ts";
@@ -130,11 +131,21 @@ function toLeaderSilentFinding(timeouts: readonly Timeout[], losses: readonly Qu
 }
 
 function toQuorumLostFinding(loss: QuorumLoss, facts: Facts): Finding {
-  const { sid, synced, late, first, last } = loss;
+  const { sid, synced, late } = loss;
   const followers = facts.states.sids.filter((other) => other !== sid);
-  const stopped = findStopsBefore([msOf(first), msOf(last)], followers, facts);
+  const stopped = findStopsBefore(listLossTimes(loss, facts), followers, facts);
   const detail = { kind: "quorum-lost", synced, need: quorumSize(facts), late } as const;
   return findingFromLogs("warning", [sid], [loss], { ...detail, ...(stopped.length > 0 && { stopped }) });
+}
+
+/** The loss keeps only its first and its last line. The leader's states show the others. */
+function listLossTimes({ sid, first, last }: QuorumLoss, { states }: Facts): number[] {
+  const between = states.changesWithin(sid, { from: msOf(first), to: msOf(last) });
+  const stepDowns = between.filter((change) => {
+    const before = states.changeBefore(change);
+    return change.state === "looking" && before !== undefined && isServingLeader(before);
+  });
+  return [msOf(first), ...stepDowns.map(({ ms }) => ms), msOf(last)];
 }
 
 /** The voters among `sids` that stopped just before these times. Empty unless each time has such a stop. */

@@ -1,10 +1,11 @@
 import { isQuorum } from "../../../../core/trace/cluster/quorum.ts";
+import { isServingLeader } from "../../../logs/server-states/server-states.ts";
 import { outOfOrderMs } from "../../../logs/server-states/timed-record.ts";
 import { isSoonAfter, occurredOnce, repeatedElectionsCause } from "../../analysis/causes.ts";
 import { findLeaderLosses } from "../../analysis/lost-leader.ts";
 import type { CauseContext, Rule } from "../../engine/rule.ts";
-import { findingsOf } from "../../facts/facts.ts";
-import { type Finding, includesAll, isAmong } from "../../model/finding.ts";
+import { type Facts, findingsOf } from "../../facts/facts.ts";
+import { type Finding, type FindingOf, includesAll, isAmong } from "../../model/finding.ts";
 
 export const quorumLostRule: Rule<"quorum-lost"> = {
   kind: "quorum-lost",
@@ -14,7 +15,8 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
-  endsBy: ["closing-status"],
+  endsBy: ({ stopped, late }) => (stopped && !late ? ["service", "closing-status"] : ["closing-status"]),
+  servers: { recovered: findNextLeader },
   check: (facts) => findingsOf("quorum-lost", findLeaderLosses, facts),
   causedBy: [
     repeatedElectionsCause,
@@ -60,4 +62,15 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
 function followsOwnSilence({ sids: [sid], first, last }: Finding, states: CauseContext["states"]): boolean {
   if (sid === undefined) return false;
   return [first, last].every((line) => states.stateAt(sid, (line?.ms ?? 0) - outOfOrderMs) === "silent");
+}
+
+/** Any leader ends an outage that stops have caused. If no log shows one, the old leader must serve again. */
+function findNextLeader(
+  { sids, stopped, last }: FindingOf<"quorum-lost">,
+  { states, endMs }: Facts,
+): readonly number[] {
+  if (!stopped || !last?.ms) return sids;
+  const later = { from: last.ms, to: endMs };
+  const leader = states.sids.find((sid) => states.changesWithin(sid, later).some(isServingLeader));
+  return leader === undefined ? sids : [leader];
 }
