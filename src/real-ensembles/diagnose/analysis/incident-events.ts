@@ -16,6 +16,9 @@ export interface Step {
 /** Servers log the same event within this many ms of each other. */
 const togetherMs = 1000;
 
+/** A start belongs to the stop before it, unless it takes longer than this. */
+export const maxStartMs = 60_000;
+
 /** In time order. It includes an earlier stop or silence that lasts into the span. */
 export function listSteps(span: TimeSpan, sids: readonly number[], facts: Facts): Step[] {
   const { states } = facts;
@@ -90,7 +93,54 @@ interface CountedStep extends Step {
 }
 
 export function listEvents(steps: readonly Step[], states: ServerStates): IncidentEvent[] {
-  return mergeSimultaneous(countRepeats(steps)).map((step) => toEvent(step, states));
+  return mergeSimultaneous(countRepeats(foldFailedStarts(steps, states))).map((step) => toEvent(step, states));
+}
+
+/** A failed start is one step, and no further stop. If the steps begin after one, the stop before it comes first. */
+function foldFailedStarts(steps: readonly Step[], states: ServerStates): Step[] {
+  const earlierStops: Step[] = [];
+  const folded: Step[] = [];
+  const seen = new Set<number>();
+  for (const step of steps) {
+    const { sid, ms, state } = step.change;
+    // A step has a copy of its change, with another role.
+    const change = states.changesWithin(sid, { from: ms, to: ms }).find((one) => one.state === state);
+    const failed = change && findFailedStart(change, states);
+    if (!failed) folded.push(step);
+    else if (step.kind === "started") folded.push({ ...step, kind: "failed-start" });
+    if (failed && !seen.has(sid)) earlierStops.push(...findStopBefore(failed, states));
+    seen.add(sid);
+  }
+  return [...earlierStops, ...folded];
+}
+
+/** If `change` begins or ends a process that failed to start, returns its start. */
+function findFailedStart(change: StateChange, states: ServerStates): StateChange | undefined {
+  let start: StateChange | undefined = change;
+  if (change.state === "down") start = states.changeBefore(change);
+  if (start?.state === "looking") start = states.changeBefore(start);
+  return start?.state === "starting" && hasFailed(start, states) ? start : undefined;
+}
+
+function hasFailed(start: StateChange, states: ServerStates): boolean {
+  // Such logs do not show how far a process got.
+  if (states.context.hasOnlyWarnings || states.context.excerpts.has(start.sid)) return false;
+  const next = states.changeAfter(start);
+  if (next?.state !== "looking") return next?.state === "down";
+  // A server that cannot open its election port exits only after it has begun to look for a leader.
+  const end = states.changeAfter(next);
+  return end?.isExit === true && end.ms - start.ms <= maxStartMs;
+}
+
+function findStopBefore(failedStart: StateChange, states: ServerStates): Step[] {
+  let start: StateChange | undefined = failedStart;
+  let stop: StateChange | undefined;
+  while (start) {
+    stop = states.changeBefore(start);
+    start = stop?.state === "down" ? findFailedStart(stop, states) : undefined;
+  }
+  const step = stop?.state === "down" ? toStep(stop, states.changeBefore(stop)) : undefined;
+  return step ? [step] : [];
 }
 
 /** A step that a server repeats is listed once, at its first time. */

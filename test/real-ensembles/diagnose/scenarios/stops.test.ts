@@ -1,0 +1,76 @@
+/** How the report tells stops, failed starts and returns of real servers. */
+
+import { describe, expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { readSpecialLogs } from "../support/special-logs.ts";
+
+async function ask(command: string, files: Record<string, string>, ...options: string[]) {
+  const { code, out, err } = await run([command, ...Object.keys(files), ...options], { files });
+  return { code, text: out.replace(/\s+/g, " "), err };
+}
+
+/** The sentences of the timeline, without their times and places. */
+const listEvents = (text: string) => Array.from(text.matchAll(/\d\d:\d\d:\d\d ([^:]+?\.) \(zk/g), ([, event]) => event);
+
+function keepMessages(files: Record<string, string>, isKept: (message: string) => boolean): Record<string, string> {
+  const filter = (log: string) => log.split(/(?<=\n)(?=\d{4}-)/).filter(isKept);
+  return Object.fromEntries(Object.entries(files).map(([name, log]) => [name, filter(log).join("")]));
+}
+
+describe("both followers reboot", () => {
+  const logs = readSpecialLogs("followers-reboot");
+
+  test("the outage is history, and each stop and return is told once", async () => {
+    const { code, text } = await ask("diagnose", logs);
+    expect(code).toBe(0);
+    expect(text).not.toContain("Warning");
+    expect(listEvents(text)).toEqual([
+      "S1 stops.",
+      "S1 starts.",
+      "S1 serves clients.",
+      "S2 stops.",
+      "S3 leads, and serves clients.",
+      "S2 starts.",
+      "S2 serves clients.",
+    ]);
+  });
+
+  test("the outage is a problem while it lasts", async () => {
+    const during = keepMessages(logs, (message) => message.slice(11, 19) < "19:16:55");
+    expect((await ask("diagnose", during)).code).toBe(1);
+  });
+
+  test("the lost quorum is a problem if no log shows the stops", async () => {
+    const { code, text } = await ask("diagnose", { "zk3.log": logs["zk3.log"] ?? "" });
+    expect(code).toBe(1);
+    expect(text).toContain("Warning [quorum-lost]");
+  });
+});
+
+test("a failed start is no further stop", async () => {
+  const { text } = await ask("diagnose", readSpecialLogs("epoch-emptied"));
+  expect(listEvents(text).filter((event) => event?.startsWith("S1"))).toEqual([
+    "S1 stops.",
+    "S1 fails to start. This happens 3 times.",
+    "S1 starts.",
+    "S1 serves clients.",
+  ]);
+});
+
+describe("the log of a server with wrong ports for its peers", () => {
+  const log = readSpecialLogs("wrong-ports");
+
+  test("explain says what the log shows, and stops no peer", async () => {
+    const { text, err } = await ask("explain", log);
+    expect(text).toContain("S1 has no leader. These logs do not show whether the other servers have one.");
+    expect(text).not.toMatch(/There is no leader|S[23] ha(?:s|ve) stopped/);
+    expect(err).toContain("S2 and S3 refuse connections.");
+  });
+
+  test("diagnose names the ports as the other cause", async () => {
+    const { text } = await ask("diagnose", log);
+    expect(text).toContain(
+      "If S2 and S3 are already running, compare the addresses and ports in the server lines of S1",
+    );
+  });
+});
