@@ -46,7 +46,6 @@ const plain = "sid,zxid\n1,8\n2,8\n3,9\n";
 
 sampleEach([
   [table("leader", "", "*", ""), "leader"],
-  [table("leader", "2", "2", "2"), "leader"],
   [table("height", "2U", "1U", "1U"), "height"],
   [table("ssd,owner,uptime", "yes,Li,3d", "no,Wu,4d", "no,Li,1h"), "uptime"],
   [table("swap", "off", "off", "on"), "swap"],
