@@ -30,12 +30,12 @@ export async function readTraceToContinue(
   });
   if (header?.source !== "simulation") throw new InputError([{ path: "--then", fault: ["onlySimulated"] }]);
   if (cut) throw new InputError([{ file: name, line: last, fault: ["cutBeforeThen"] }]);
-  refuseHostNames(laterSteps ?? []);
+  if (header.renamed) refuseHostNames(laterSteps ?? []);
   // The user did not write the steps, and a header lists the other fields even at their defaults. So they get no notes.
   return { ...describeTracedScenario(header, name), implied: ["steps", ...defaultedFields] };
 }
 
-/** The traced run may have called another server `zk-2` than the one with sid 2. */
+/** In the traced run, `zk-2` may have been the name of sid 3. */
 function refuseHostNames(steps: readonly StepFlag[]): void {
   const errors = steps.flatMap(({ flag, text }): LocatedError | [] => {
     const [guessed] = findGuessedSids([text])[0]?.servers ?? [];

@@ -11,6 +11,7 @@ const files = {
   "one-up.csv": "sid,zxid,state\n1,9,up\n2,8,down\n3,7,down\n",
   "two-down.csv": "sid,state\n1,follower\n2,follower\n3,leader\n4,down\n5,down\n",
   "named.yaml": "servers:\n- { sid: 1, host: zk-0 }\n- { sid: 2, host: zk-1 }\n- { sid: 3, host: zk-2 }\n",
+  "matching.yaml": "servers:\n- { sid: 1, host: zk1 }\n- { sid: 2, host: zk2 }\n- { sid: 3, host: zk3 }\n",
 };
 
 /** The "herd" examples repeat others with a thousand partitions, which `--then` does not look at. */
@@ -174,6 +175,18 @@ describe("a trace takes --then", () => {
       expect([code, err]).toEqual([2, expect.stringMatching(/--fail: .*"zk-2"/)]);
     }
     expect((await onTrace(trace, "simulate t --then --fail S3 --partition server1/2")).code).toBe(0);
+  });
+
+  test("a host name is still refused after a second continuation", async () => {
+    const second = await onTrace(await saved("named.yaml"), "simulate t --then --fail 1 --json");
+    expect((await onTrace(second.out, "simulate t --then --start zk-1")).code).toBe(2);
+  });
+
+  test.each(["--servers 3", "matching.yaml"])("zk2 means S2 after a trace of %s", async (flags) => {
+    const trace = await saved(flags);
+    const byName = await onTrace(trace, "simulate t --then --fail zk2 --json");
+    const bySid = await onTrace(trace, "simulate t --then --fail 2 --json");
+    expect(byName).toMatchObject({ code: 0, out: bySid.out });
   });
 
   test("it may come through a pipe, and gets no note about steps that the user did not write", async () => {

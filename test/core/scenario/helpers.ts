@@ -31,8 +31,10 @@ export async function refusal(action: () => unknown): Promise<InputError | undef
   return undefined;
 }
 
-export function read(text: string, file = "cluster.yaml"): Promise<Cluster> {
-  return readScenario(text, file);
+/** Leaves out `renamed`, so that inputs which differ only in their names are equal. */
+export async function read(text: string, file = "cluster.yaml"): Promise<Cluster> {
+  const { renamed, ...cluster } = await readScenario(text, file);
+  return cluster;
 }
 
 /** Splits a command line such as `--servers 3 --fail 3 --then --heal`. */

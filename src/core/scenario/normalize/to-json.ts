@@ -71,7 +71,7 @@ export interface ClusterJson {
   [part: string]: unknown;
 }
 
-/** Reading the JSON back gives an equal cluster. The result shares no objects with the argument. */
+/** Reading the JSON back gives an equal cluster, except for `renamed`. The result shares no objects with the argument. */
 export function serializeCluster(cluster: Cluster): ClusterJson {
   const { title, source, protocol, preset, committed, commitLogCount, release, expect, parts } = cluster;
   const network = serializeNetwork(cluster.network);
