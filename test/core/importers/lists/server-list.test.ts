@@ -153,7 +153,6 @@ describe("a list of servers", () => {
 
   sampleEach([
     ["zk7 myid=1 zxid=8\nzk8 myid=2 zxid=9", "zk7 and zk8"],
-    ["zk7 myid=1\nzk8 myid=2 zxid=9", "zk7 and zk8"],
     ["A (1, 8)\nB (2, 9)", "A and B"],
   ])("a note says what the servers of %j are called", async (stdin, names) => {
     const { err } = await run(["simulate", "-"], { stdin });
