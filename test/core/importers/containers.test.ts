@@ -273,3 +273,10 @@ test("a list of several lines is refused for Bitnami's image, which reads only t
   expect(await problemsOf(compose, "f")).toEqual([expect.stringMatching(/^f:2: ZOO_SERVERS has several lines/)]);
   expect(await problemsOf(compose.replaceAll("\\n", ","), "f")).toEqual([]);
 });
+
+test("a StatefulSet whose script sets weights is refused without a server list", async () => {
+  const withWeight = (weight: number) =>
+    json(statefulSet({ image: "zookeeper", command: ["sh", "-c", `echo weight.$ID=${weight} >> zoo.cfg`] }));
+  expect(await problemsOf(withWeight(0), "f")).toEqual([expect.stringContaining("zoo.cfg")]);
+  expect(await problemsOf(withWeight(1), "f")).toEqual([]);
+});
