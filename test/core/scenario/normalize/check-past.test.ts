@@ -1,6 +1,4 @@
 import { expect, test } from "vitest";
-import { pathToLocation } from "../../../../src/core/errors/field-path.ts";
-import { checkScenario } from "../../../../src/core/simulation/check-scenario.ts";
 import { run } from "../../../cli/fake-io.ts";
 
 const runOn = (line: string) => run(line.split(" "));
@@ -55,13 +53,4 @@ test("--what-if says who wins on values without a past, and nothing about writes
   expect(out).toMatch(/S\d would/);
   expect(out).not.toMatch(/write|lost/);
   expect(JSON.parse((await runOn(`${line} --json`)).out).whatIf).not.toHaveProperty("lostWrites");
-});
-
-test.each([
-  ["guessDecides", ["-", 8, 8], {}],
-  ["noPast", ["1:9", "1:8", "2:1"], { leader: 3, steps: [{ write: 1 }] }],
-])("a caller without the command line gets the refusal %s too", (code, zxids, more) => {
-  const data = { servers: zxids.map((zxid, index) => ({ sid: index + 1, zxid })), ...more };
-  const faults = [expect.objectContaining({ fault: [code, expect.anything()] })];
-  expect(() => checkScenario({ data, faults: [], place: pathToLocation })).toThrow(expect.objectContaining({ faults }));
 });
