@@ -9,7 +9,7 @@ const replaceDelayMs = 150;
 
 /** `onLeave` is called when the user goes back or forward, or edits the URL. */
 export function useAddress(onLeave: () => void): [Address, Navigate] {
-  const [address, setAddress] = useState(() => parseAddress(location.hash));
+  const [address, setAddress] = useState(readAddress);
   const latest = useRef(address);
   const timer = useRef<number | undefined>(undefined);
   const show = (next: Address) => {
@@ -19,20 +19,29 @@ export function useAddress(onLeave: () => void): [Address, Navigate] {
   };
   useLayoutEffect(() => {
     const onPop = () => {
-      show(parseAddress(location.hash));
+      show(readAddress());
       onLeave();
     };
     addEventListener("popstate", onPop);
     return () => removeEventListener("popstate", onPop);
   }, []);
   const navigate: Navigate = (fields, mode) => {
-    const replace = () => history.replaceState(null, "", formatAddress(latest.current));
+    const replace = () => history.replaceState(latest.current, "", formatAddress(latest.current));
     if (mode === "push") replace();
     show({ ...latest.current, ...fields });
-    if (mode === "push") history.pushState(null, "", formatAddress(latest.current));
+    if (mode === "push") history.pushState(latest.current, "", formatAddress(latest.current));
     else timer.current = setTimeout(replace, replaceDelayMs);
   };
   return [address, navigate];
+}
+
+/**
+ * A URL has no empty `changes`, so a link to an untouched exercise opens with its reader's stored steps. The entry in
+ * the browser's history does have it, so that Back can undo the first step.
+ */
+function readAddress(): Address {
+  const address = parseAddress(location.hash);
+  return { ...address, changes: address.changes ?? history.state?.changes };
 }
 
 /** These keys move through the scenes even while a list or the slider has the focus. */

@@ -25,6 +25,7 @@ async function keepSteps(session) {
   await clickServer(page, 3);
   await page.goBack();
   await check(["open"], "after the browser's Back");
+  const untouchedLink = page.url();
   for (const sid of [3, 1]) await clickServer(page, sid);
 
   await page.click(".parts a:text-is('7.1')");
@@ -39,8 +40,8 @@ async function keepSteps(session) {
   await check(["Fail S1", "open"], "of someone else's link");
   await clickAction(page, "solution");
   await page.goto("about:blank");
-  await load(page, session.playground + exercise);
-  await check(solved, "on the next visit");
+  await load(page, untouchedLink);
+  await check(solved, "on the next visit, through a link that was copied before the first step");
 
   await clickAction(page, "tryAgain");
   await load(page, session.playground + exercise);
