@@ -94,7 +94,7 @@ function keepValidEntries({ done, answers, steps }: Partial<Progress>): Progress
   return {
     done: keepValid(done, (score) => isCount(score?.right) && isCount(score?.of)),
     answers: keepValid(answers, (given) => Array.isArray(given) && given.length > 0 && given.every(isCount)),
-    steps: keepValid(steps, (changes) => typeof changes === "string" && changes !== ""),
+    steps: keepValid(steps, (changes) => typeof changes === "string" && /^[\w@,-]+$/.test(changes)),
   };
 }
 

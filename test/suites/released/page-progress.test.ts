@@ -40,6 +40,7 @@ test.each([
   '{"done":{"vote":{"right":-1,"of":2}}}',
   '{"done":{"vote":{"right":"2","of":2}}}',
   '{"steps":{"noMajority":["fail-1@0"]}}',
+  '{"steps":{"noMajority":"\\ud800"}}',
 ])("the page replaces the damaged progress %j", (text) => {
   useStorage({ [key]: text });
   const done = { rounds: { right: 1, of: 3 } };
