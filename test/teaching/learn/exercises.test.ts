@@ -106,6 +106,10 @@ sampleEach<[ExerciseId, string, string]>([
   expect(say(id, steps)).toContain(verdict);
 });
 
+test("a server that was off during the election is not said to be beaten", () => {
+  expect(say("startOrder", "start 2; start 5; start 3; start 4")).toContain("S4 was not running in time");
+});
+
 slowTest("in every order of starts, S4 is said to be beaten only if it was among the first three", () => {
   const misses = [...explore("startOrder", 4)].filter(([, { state }]) => state === "missed");
   expect(misses).toHaveLength(16);

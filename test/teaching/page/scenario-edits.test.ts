@@ -4,6 +4,7 @@ import {
   actionsFor,
   addChange,
   type Change,
+  findLateReceiver,
   findSceneAfter,
   findSceneBefore,
   formatChanges,
@@ -119,4 +120,26 @@ test("the page continues at the new step after a change, and returns to its mome
   expect(after[findSceneAfter(after, change)]?.caption).toBe("S2 fails.");
   const before = runOnPage("five-server-restart").animation("en").scenes;
   expect(before[findSceneBefore(before, change)]?.caption).toMatch(/That is a quorum/);
+});
+
+test.each([
+  ["8,-,8", "--fail 3", "fail-3@1", "The zxid of S2 is not given, but decides the election"],
+  ["1:9,1:8,2:1", "--write 1", "write@1", "S1 has zxid 1:9 and S2 has zxid 1:8"],
+])("with the zxids %s, the page refuses %s for the reason of the command line", async (zxids, flags, changes, start) => {
+  const servers = zxids.split(",").map((zxid, index) => ({ sid: index + 1, zxid: Number(zxid) || zxid }));
+  const changed = runOnPage({ servers, leader: 3, steps: [{ wait: 1 }] }, changes);
+  const reason = changed.refusal?.("en") ?? "";
+  expect([changed.changes, reason]).toEqual([[], expect.stringContaining(start)]);
+  const { code, err } = await run(`simulate --zxid ${zxids} --leader 3 ${flags}`.split(" "));
+  expect([code, err]).toEqual([2, expect.stringContaining(reason.slice(1, -1))]);
+});
+
+test("of two writes without S4, the second has a note that S4 gets the first, and neither a caption on votes", () => {
+  const { animation, changes } = runOnPage("five-server-cold-start", "write-4@5,write-4@6");
+  const { scenes } = animation("en");
+  const stepsWhere = (holds: (scene: Scene, index: number) => boolean) => [
+    ...new Set(scenes.filter(holds).map(({ moment }) => moment?.steps)),
+  ];
+  expect(stepsWhere((_, index) => findLateReceiver(animation("en"), index, changes) === 4)).toEqual([7]);
+  expect(stepsWhere(({ caption }) => caption.includes("The votes of S4 and S5 change nothing"))).toEqual([5]);
 });
