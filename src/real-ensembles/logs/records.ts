@@ -23,8 +23,8 @@ export interface LogRecord {
   readonly entry: Entry;
   /** The exception that is printed below the line, such as "java.net.ConnectException: Connection refused". */
   readonly cause?: string | undefined;
-  /** The line is from a process that found its client port in use. The server's earlier process may still run. */
-  readonly isPortTaken?: true;
+  /** The line is from a process that failed to start, while the server's earlier process may still run. */
+  readonly mayBeSecondProcess?: true;
 }
 
 /** The zxid that an observer logs in an election: Long.MIN_VALUE (FastLeaderElection.getInitLastLoggedZxid). */

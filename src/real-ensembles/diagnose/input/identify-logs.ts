@@ -18,7 +18,7 @@ import type { LogRecord } from "../../logs/records.ts";
 import { LastLines } from "../../logs/server-states/last-lines.ts";
 import { MergedLogs } from "../../logs/server-states/merge-logs.ts";
 import { addInferredStates } from "../../logs/server-states/missing-states.ts";
-import { markTakenPorts } from "../../logs/server-states/second-process.ts";
+import { markSecondProcesses } from "../../logs/server-states/second-process.ts";
 import { type LogFile, rolledLogStem } from "../../logs/servers/log-file.ts";
 import { openFiles } from "../../logs/servers/open-files.ts";
 import { Servers } from "../../logs/servers/servers.ts";
@@ -143,7 +143,7 @@ async function openEnsemble(
 ): Promise<OpenLogs> {
   const servers = new Servers(warn);
   const logs = servers.join(files).map((joined) => {
-    const records = addInferredStates(markTakenPorts(joined));
+    const records = addInferredStates(markSecondProcesses(joined));
     return keepsUnnamed ? records : keepElectionRecords(filterReconfigurationRecords(records), warn);
   });
   const names = files.map(({ name }) => name);
@@ -176,7 +176,7 @@ async function openEnsemble(
   };
 }
 
-/** Drops the records of unknown servers, and of processes that could not open their port. */
+/** Drops the records of unknown servers, and of second processes. */
 async function* keepElectionRecords(
   batches: AsyncGenerator<LogRecord[]>,
   warn: ReadOptions["warn"],
@@ -184,7 +184,7 @@ async function* keepElectionRecords(
   const dropped = new Map<string, number>();
   const isKept = ({ sid, entry }: LogRecord) => isKnownSid(sid) || isStandalone(entry);
   for await (const records of batches) {
-    const kept = records.filter((record) => isKept(record) && !record.isPortTaken);
+    const kept = records.filter((record) => isKept(record) && !record.mayBeSecondProcess);
     for (const record of records) if (!isKept(record)) dropped.set(record.file, (dropped.get(record.file) ?? 0) + 1);
     if (kept.length > 0 || records.length === 0) yield kept;
   }

@@ -9,6 +9,7 @@
  *   second   Exiting JVM with code 1
  *
  * Only the error tells whose lines these are. So the records from a start on are held until that error would have come.
+ * After any other error, the proof is a session that the server commits although the new process has exited.
  */
 
 import { pushAll } from "../../../core/lists.ts";
@@ -23,8 +24,15 @@ const maxHeldRecords = 10_000;
 /** A server logs these between "Starting quorum peer" and the failure to open its client port. */
 const beforeBinding: ReadonlySet<string> = new Set(["begins", "client-port"]);
 
-/** Sets `isPortTaken` on the start, the error and the exit of each process that finds its client port in use. */
-export async function* markTakenPorts(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
+interface OpenStart {
+  /** The process's first held record: its start, or the error that it logs instead. */
+  readonly first: LogRecord;
+  /** `aborted` and `exited` follow only an error that is not about the client port. */
+  stage: "starting" | "aborted" | "exited";
+}
+
+/** Sets `mayBeSecondProcess` on the start, the error and the exit of each process that may have met a running one. */
+export async function* markSecondProcesses(batches: AsyncGenerator<LogRecord[]>): AsyncGenerator<LogRecord[]> {
   const starts = new OpenStarts();
   for await (const records of batches) {
     const ready: LogRecord[] = [];
@@ -42,8 +50,8 @@ export async function* markTakenPorts(batches: AsyncGenerator<LogRecord[]>): Asy
 /** Keeps the order of all records, also of those from other streams. */
 class OpenStarts {
   #held: LogRecord[] = [];
-  /** By stream: the start that may still fail. It is among the held records. */
-  readonly #starts = new Map<number, LogRecord>();
+  /** By stream: the start that may still turn out to be a second one. */
+  readonly #starts = new Map<number, OpenStart>();
   /** The streams in which a process has found its port in use, and has not logged its exit yet. */
   readonly #exiting = new Set<number>();
 
@@ -53,18 +61,35 @@ class OpenStarts {
     this.#closeStarts(record, ready);
     const start = this.#starts.get(stream);
     let isPortTaken = false;
-    if (entry.kind === "start") {
-      this.#starts.set(stream, record);
+    if (beginsProcess(entry)) {
+      this.#starts.set(stream, { first: record, stage: entry.kind === "start" ? "starting" : "aborted" });
       this.#exiting.delete(stream);
-    } else if (entry.kind === "exit") {
-      isPortTaken = this.#exiting.delete(stream);
+    } else if (entry.kind === "exit" && this.#exiting.delete(stream)) {
+      isPortTaken = true;
     } else if (start && isAbortedByTakenPort(record)) {
-      this.#markHeld(start);
+      this.#markHeld(start.first, isOfStart);
       this.#exiting.add(stream);
       isPortTaken = true;
+    } else if (start) {
+      this.#followOtherError(start, record);
     }
+    if (this.#starts.size === 0 && this.#held.length > 0) this.releaseAll(ready);
     const destination = this.#starts.size > 0 ? this.#held : ready;
     destination.push(isPortTaken ? mark(record) : record);
+  }
+
+  #followOtherError(start: OpenStart, { entry, stream }: LogRecord): void {
+    if (start.stage === "starting") {
+      if (isAborted(entry)) start.stage = "aborted";
+    } else if (entry.kind === "exit") {
+      start.stage = "exited";
+    } else if (entry.kind === "commit" && start.stage === "exited") {
+      this.#markHeld(start.first, (held) => isOfStart(held) || isOfAbort(held));
+      this.#starts.delete(stream);
+    } else if (entry.kind === "look" || entry.kind === "state") {
+      // An excerpt may lack the next start.
+      this.#starts.delete(stream);
+    }
   }
 
   releaseAll(ready: LogRecord[]): void {
@@ -75,27 +100,43 @@ class OpenStarts {
 
   #closeStarts({ entry, stream, ms }: LogRecord, ready: LogRecord[]): void {
     if (this.#starts.size === 0) return;
-    if (entry.kind === "start" || entry.kind === "exit") this.#starts.delete(stream);
-    for (const start of this.#starts.values()) if (ms - start.ms > maxBindMs) this.#starts.delete(start.stream);
+    const awaitsExit = this.#starts.get(stream)?.stage === "aborted";
+    if (entry.kind === "start" || (entry.kind === "exit" && !awaitsExit)) this.#starts.delete(stream);
+    for (const { first } of this.#starts.values()) if (ms - first.ms > maxBindMs) this.#starts.delete(first.stream);
     if (this.#starts.size === 0 || this.#held.length >= maxHeldRecords) this.releaseAll(ready);
   }
 
-  #markHeld(start: LogRecord): void {
+  #markHeld(start: LogRecord, isOfProcess: (entry: Entry) => boolean): void {
     const from = this.#held.lastIndexOf(start);
-    const isOwn = ({ stream, entry }: LogRecord) => stream === start.stream && isOfStart(entry);
+    const isOwn = ({ stream, entry }: LogRecord) => stream === start.stream && isOfProcess(entry);
     this.#held = this.#held.map((record, at) => (at >= from && isOwn(record) ? mark(record) : record));
   }
 }
 
 function mark(record: LogRecord): LogRecord {
-  return { ...record, isPortTaken: true };
+  return { ...record, mayBeSecondProcess: true };
 }
 
 function isOfStart(entry: Entry): boolean {
   return entry.kind === "start" || (entry.kind === "failure" && beforeBinding.has(entry.signature));
 }
 
-export function isAbortedByTakenPort({ entry, cause = "" }: LogRecord): boolean {
-  const isAborted = entry.kind === "failure" && entry.signature === "aborted";
-  return isAborted && cause.includes("BindException: Address already in use");
+function isInvalidConfig(entry: Entry): boolean {
+  return entry.kind === "failure" && entry.signature === "invalid-config";
+}
+
+export function beginsProcess(entry: Entry): boolean {
+  return entry.kind === "start" || isInvalidConfig(entry);
+}
+
+export function isAborted(entry: Entry): boolean {
+  return isInvalidConfig(entry) || (entry.kind === "failure" && entry.signature === "aborted");
+}
+
+function isOfAbort(entry: Entry): boolean {
+  return isAborted(entry) || entry.kind === "exit";
+}
+
+function isAbortedByTakenPort({ entry, cause = "" }: LogRecord): boolean {
+  return isAborted(entry) && cause.includes("BindException: Address already in use");
 }

@@ -238,11 +238,11 @@ function hasServed({ role, reason, joining }: Extract<Entry, { kind: "left" }>):
 }
 
 /** Starting a server that already runs is neither a restart nor a stop. */
-function isFromSecondProcess({ entry, isPortTaken }: LogRecord, server: RecordedServer): boolean {
+function isFromSecondProcess({ entry, mayBeSecondProcess }: LogRecord, server: RecordedServer): boolean {
   const state = server.changes.at(-1)?.state;
   if (entry.kind === "start") server.mayRunTwice = state !== undefined;
   else server.mayRunTwice ||= state !== "starting";
-  return isPortTaken === true && server.mayRunTwice;
+  return mayBeSecondProcess === true && server.mayRunTwice;
 }
 
 /** A new process may log a vote before its first "LOOKING". That line does not show the old process at work. */

@@ -1,6 +1,6 @@
 /** The start command runs again while the server runs, and both processes write to one log. */
 
-import { expect, test } from "vitest";
+import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { sample } from "../../../support/tiers.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
@@ -18,6 +18,35 @@ test.each([
   const { service, incidents, findings } = await diagnose(Object.fromEntries(logs));
   expect([service.leader, service.following, incidents]).toEqual([3, [1, 2], []]);
   expect(findings).toMatchObject(names.map(() => ({ kind: "cannot-bind", severity: "warning", serves: true })));
+});
+
+describe("a second process that fails for another reason than its port", () => {
+  const leaderLog = readSpecialLogs("started-again")["zk3.log"] ?? "";
+  const messages = leaderLog.split(/(?<=\n)(?=\d{4}-)/);
+  const failWith = (error: string, cause: string) =>
+    messages.map((text) =>
+      text.replace("Unexpected exception, exiting", `${error}, exiting`).replace(/java.net.BindException.*/, cause),
+    );
+  const unwritable = failWith("Unable to access datadir", "java.io.IOException: Cannot write to data directory /data");
+  const firstCommit = messages.findIndex((text) => text.includes("Committing global session"));
+  const invalid = failWith("Invalid config", 'java.lang.NumberFormatException: For input string: "2s"').filter(
+    (text, at) => at < firstCommit || !text.includes("[main]") || / ERROR /.test(text),
+  );
+
+  describe.each([
+    ["an unwritable dataDir", unwritable],
+    ["an invalid configuration", invalid],
+  ])("such as %s", (_, log) => {
+    test("is a problem, but does not stop a server that goes on committing", async () => {
+      const { service, incidents, healthy } = await diagnose({ "zk3.log": log.join("") });
+      expect([service.leader, incidents, healthy]).toEqual([3, [], false]);
+    });
+
+    test("leaves no leader if nothing is committed after its exit", async () => {
+      const untilExit = log.slice(0, log.findIndex((text) => text.includes("Exiting JVM")) + 1);
+      expect((await diagnose({ "zk3.log": untilExit.join("") })).service.leader).toBeNull();
+    });
+  });
 });
 
 const secondProcess = [

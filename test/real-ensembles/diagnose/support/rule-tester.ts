@@ -15,7 +15,7 @@ import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/e
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
 import type { LogSource } from "../../../../src/real-ensembles/logs/read/read-log.ts";
 import { MergedLogs } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
-import { markTakenPorts } from "../../../../src/real-ensembles/logs/server-states/second-process.ts";
+import { markSecondProcesses } from "../../../../src/real-ensembles/logs/server-states/second-process.ts";
 import { openFiles } from "../../../../src/real-ensembles/logs/servers/open-files.ts";
 import { Servers } from "../../../../src/real-ensembles/logs/servers/servers.ts";
 
@@ -44,7 +44,7 @@ export async function diagnoseTexts(files: Readonly<Record<string, string>>): Pr
   const options = { patterns, unnamed: placeholderSid(), nextStream: () => stream++, warn: () => {} };
   const servers = new Servers();
   const collector = new Collector(given, servers);
-  const timeline = new MergedLogs(servers.join(await openFiles(sources, options)).map(markTakenPorts), (one) =>
+  const timeline = new MergedLogs(servers.join(await openFiles(sources, options)).map(markSecondProcesses), (one) =>
     servers.processNumberOf(one),
   );
   await timeline.open();

@@ -4,7 +4,7 @@ import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/fa
 import { readLog } from "../../../../src/real-ensembles/logs/read/read-log.ts";
 import { inferStates } from "../../../../src/real-ensembles/logs/server-states/infer-states.ts";
 import { MergedLogs } from "../../../../src/real-ensembles/logs/server-states/merge-logs.ts";
-import { markTakenPorts } from "../../../../src/real-ensembles/logs/server-states/second-process.ts";
+import { markSecondProcesses } from "../../../../src/real-ensembles/logs/server-states/second-process.ts";
 import type { ServerStates } from "../../../../src/real-ensembles/logs/server-states/server-states.ts";
 import type { StateContext } from "../../../../src/real-ensembles/logs/server-states/state-context.ts";
 import { maxChanges, StateRecorder } from "../../../../src/real-ensembles/logs/server-states/state-recorder.ts";
@@ -26,7 +26,7 @@ async function record(logs: Logs): Promise<StateRecorder> {
     }
     return readLog({ file: `zk${sid}.log`, chunks: chunks() }, options);
   });
-  const timeline = new MergedLogs(sources.map(markTakenPorts));
+  const timeline = new MergedLogs(sources.map(markSecondProcesses));
   await timeline.open();
   const recorder = new StateRecorder();
   for await (const batch of timeline.read()) for (const { record, died } of batch) recorder.add(record, died);
