@@ -188,6 +188,8 @@ export type Answer =
       readonly open?: true;
       /** The servers that are LOOKING at the end. */
       readonly looking: readonly number[];
+      /** A quorum of servers without logs that refuse connections at the end. They may be down. */
+      readonly refusing?: readonly number[];
       /** The voting servers that are up at the end of the trace. */
       readonly up: readonly number[];
       /** The voting servers whose state the logs do not show. Absent if there are none. */

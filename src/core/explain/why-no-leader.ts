@@ -12,11 +12,13 @@ export function buildNoLeaderAnswer(elections: ElectionTracker): Answer {
   const looking = header.cluster.servers.filter(({ sid }) => standings.get(sid)?.state === "LOOKING");
   const best = findBestSupportedVote(elections);
   const groups = groupSupportOf(header.cluster, running.up);
+  const refusing = sidsOf(result?.event.servers.filter(({ refuses }) => refuses) ?? []);
   return {
     kind: "none",
     ...(isUnfinished(elections) && { open: true }),
     ...(mayHaveUnseenLeader(elections, looking.length > 0) && { unseen: true }),
     looking: sidsOf(looking),
+    ...(refusing.length > 0 && { refusing }),
     ...running,
     ...(groups && { groups }),
     best: best && { vote: best.vote, supporters: best.supporters, support: best.support },

@@ -45,6 +45,7 @@ export class Doubts {
 
   markResults(servers: readonly ServerResult[], members: readonly Member[]): ServerResult[] {
     return servers.map((server) => {
+      if (this.refusing.includes(server.sid)) return { ...server, inferred: true, refuses: true };
       const isObserver = members.some(({ sid, role }) => sid === server.sid && role === "observer");
       return this.#isDoubtful(server, isObserver, servers) ? { ...server, inferred: true } : server;
     });
@@ -52,7 +53,7 @@ export class Doubts {
 
   #isDoubtful(server: ServerResult, isObserver: boolean, servers: readonly ServerResult[]): boolean {
     const { sid, state } = server;
-    if (this.refusing.includes(sid) || this.#hasOutlivedLog(server, servers)) return true;
+    if (this.#hasOutlivedLog(server, servers)) return true;
     // Nobody connects to an observer, so only its own log shows that it is down.
     if (state === "DOWN") return isObserver && !this.#logged.has(sid);
     if (this.unresponsive.includes(sid)) return true;

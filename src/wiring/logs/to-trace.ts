@@ -59,7 +59,7 @@ export async function openLogsAsSource(
   const { logs } = await openLogFiles(names, { command: "explain", firstLogChunks }, context, listener);
   if (logs.standaloneRecords.length > 0 || logs.logged.size === 0) return { standalone: logs.standaloneRecords };
   const lines: AnyLine[] = [];
-  const { shown, elections, chosen, outdated, refusing } = await traceElections(
+  const { shown, elections, chosen, outdated } = await traceElections(
     logs,
     createElectionFilter({ election }, 0),
     (line) => lines.push(line),
@@ -68,7 +68,6 @@ export async function openLogsAsSource(
   listener.end();
   if (election === undefined && shown < elections) listener.notify({ kind: "last-election-only", elections });
   if (outdated) listener.notify({ kind: "outdated-leader", ...outdated });
-  if (refusing.length > 0) listener.notify({ kind: "refusing", sids: refusing });
   const name = names.join(" ");
   return {
     source: { kind: "trace", name, protocol: "zookeeper", lines: numberLines(lines), election: chosen },

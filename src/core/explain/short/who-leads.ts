@@ -18,6 +18,8 @@ export type AnswerClaim =
   | { readonly kind: "leader-unknown"; readonly why: "cut" | "open" | "no-votes" | "no-start" | "not-shown" }
   /** The logs of `sids` end without a leader. The servers whose logs are missing may have one. */
   | { readonly kind: "leader-unknown"; readonly why: "left-out"; readonly sids: readonly number[] }
+  /** A quorum of servers without logs refuses connections. */
+  | { readonly kind: "refusing"; readonly sids: readonly number[] }
   /** The reason is unknown. */
   | { readonly kind: "no-leader" }
   /** The logs end after `candidate` has a quorum of votes, but before any server has chosen it. */
@@ -34,6 +36,7 @@ const overdueMs = 2000;
 export function findAnswerStatements(answer: Answer, timeline: Timeline): AnswerStatement[] {
   const { events } = answer;
   const claims = answer.kind === "none" ? describeNoLeader(answer, timeline) : [describeLeader(answer, timeline)];
+  if (answer.kind === "none" && answer.refusing) claims.push({ kind: "refusing", sids: answer.refusing });
   const statements = claims.map((claim) => ({ events, ...claim }));
   const open = timeline.overlaps.find(({ ended }) => !ended);
   if (open) return [{ ...describeOverlap(open), events: open.events }, ...statements];

@@ -147,6 +147,8 @@ export const messages: ExplainMessages = {
       ? `这段日志开始时 S${leader} 已是 Leader，此后没有选出新的 Leader。`
       : `S${leader} 是 Leader：开始时就是它，此后没有选出新的 Leader。`,
   noElection: "从这些日志看不出谁是 Leader。",
+  refusing: (sids) =>
+    `${servers(sids)} 拒绝连接，其余服务器无法过半。可能是对方没有运行，也可能是 zoo.cfg 写错了对方的地址或端口。`,
   unseen: (leader) => `S${leader} 是 Leader；trace 中没有它当选的经过。`,
   tookOver: (leader) => `S${leader} 是 Leader：成员变更时由它接任，没有经过选举。`,
   nobodyAtCut: "trace 中断时还没有 Leader。",

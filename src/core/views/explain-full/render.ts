@@ -41,6 +41,7 @@ export function renderFullExplanation(
   const { answer } = explanation;
   const opening = election ? describeLoggedElection(election, answer, messages, explainMessages) : [];
   if (!election || isOpen(election)) opening.push(renderHeadline(explanation, explainMessages));
+  if (answer.kind === "none" && answer.refusing) opening.push(explainMessages.refusing(answer.refusing));
   const showsLosers = !election || hasLosers(election, answer);
   return [
     { kind: "line", text: explainMessages.paragraph(opening), tone: "strong" },

@@ -57,6 +57,8 @@ export function renderAnswerStatement(statement: AnswerStatement, language: Lang
       return statement.why === "left-out"
         ? messages.findsNoLeader(statement.sids)
         : messages.leaderUnknown[statement.why];
+    case "refusing":
+      return explainMessagesOf(language).refusing(statement.sids);
     case "no-leader":
       return messages.noLeader;
     case "undecided":

@@ -64,7 +64,14 @@ describe("the log of a server with wrong ports for its peers", () => {
     const { text, err } = await ask("explain", log);
     expect(text).toContain("S1 has no leader. These logs do not show whether the other servers have one.");
     expect(text).not.toMatch(/There is no leader|S[23] ha(?:s|ve) stopped/);
+    expect(text).toContain("S2 and S3 refuse connections, and there is no quorum without them.");
+    expect(err).not.toContain("refuse");
+  });
+
+  test.each([["--brief"], ["--full"]])("explain %s names the refusals, also from a saved trace", async (option) => {
+    const { out, err } = await run(["trace", "zk1.log"], { files: log });
     expect(err).toContain("S2 and S3 refuse connections.");
+    expect((await ask("explain", { "saved.jsonl": out }, option)).text).toContain("S2 and S3 refuse connections");
   });
 
   test("diagnose names the ports as the other cause", async () => {
