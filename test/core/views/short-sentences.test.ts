@@ -149,6 +149,8 @@ const answerRows: Row<AnswerClaim>[] = [
   [twoLeaders({ isOver: false }), "at the same time when the trace ends.", "trace结束时S1、S3同时处于LEADING。"],
   [{ kind: "leader-unknown", why: "open" }, "The logs do not show how the election ended.", "看不出选举的结果"],
   [{ kind: "leader-unknown", why: "left-out", sids: [1] }, "S1 has no leader. These logs do not", "S1没有找到Leader"],
+  [{ kind: "refusing", sids: [2, 3] }, "S2 and S3 refuse connections", "S2、S3拒绝连接"],
+  [{ kind: "refusing", sids: [2] }, "S2 refuses connections", "S2拒绝连接"],
   [{ kind: "no-leader" }, "There is no leader.", "没有Leader。"],
   [{ ...undecided, isOverdue: false }, "There is no leader yet: S3 has 2 of 3 votes", "还在等待更优的选票"],
   [{ ...undecided, isOverdue: true }, "but no server accepts it as the leader", "没有服务器认它为Leader"],

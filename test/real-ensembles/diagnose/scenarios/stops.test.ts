@@ -40,6 +40,13 @@ describe("both followers reboot", () => {
     expect((await ask("diagnose", during)).code).toBe(1);
   });
 
+  test("the fix does not suspect the ports of servers that were seen to stop", async () => {
+    const during = keepMessages(logs, (message) => message.slice(11, 19) < "19:16:55");
+    const { text } = await ask("diagnose", during);
+    expect(text).toMatch(/Fix: Start S/);
+    expect(text).not.toContain("already running");
+  });
+
   test("the lost quorum is a problem if no log shows the stops", async () => {
     const { code, text } = await ask("diagnose", { "zk3.log": logs["zk3.log"] ?? "" });
     expect(code).toBe(1);
