@@ -53,20 +53,20 @@ function findInConfigs(facts: Facts): FindingOf<"shared-folder">[] {
   const own = settingsByHost("dataDir", facts)
     .filter(({ config, value }) => config.ignored === undefined && /^(?:\/|[a-z]:)/i.test(value))
     .flatMap((one) => listVolumes(one.value, one.config).map((volume) => ({ ...one, volume })));
-  return groupBy(own, ({ host, value, volume }) => `${host} ${value.replace(/\/+$/, "")} ${volume}`).flatMap(
-    (group) => {
-      const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
-      const evidence = group.map((one) => one.evidence);
-      // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
-      const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
-      const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
-      const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
-      const servers = new Set(others.map(({ config }) => portOf(config)));
-      return owners.length + servers.size < 2
-        ? []
-        : [findingFromFiles("error", owners, evidence, { kind: "shared-folder", folder: group[0].value })];
-    },
-  );
+  const groups = groupBy(own, ({ host, value, volume }) => `${host} ${value.replace(/\/+$/, "")} ${volume}`);
+  return groups.flatMap((group) => {
+    const owners = sortUnique(group.flatMap(({ owner }) => owner ?? []));
+    const evidence = group.map((one) => one.evidence);
+    // A zoo.cfg of an unknown server may be a copy. Files with the same `clientPort` count as one server.
+    const portOf = ({ settings }: ConfigFile) => settings.get("clientPort")?.value;
+    const known = new Set(group.flatMap(({ owner, config }) => (owner === undefined ? [] : portOf(config))));
+    const others = group.filter(({ owner, config }) => owner === undefined && !known.has(portOf(config)));
+    const servers = new Set(others.map(({ config }) => portOf(config)));
+    if (owners.length + servers.size < 2) return [];
+    const [{ value: folder, volume }] = group;
+    const detail = { folder, ...(volume !== diskOfHost && { mounted: "dataDir" as const }) };
+    return [findingFromFiles("error", owners, evidence, { kind: "shared-folder", ...detail })];
+  });
 }
 
 const diskOfHost = "";
