@@ -1,9 +1,9 @@
 import { fieldsOf, listOf, textOf } from "../object-type-guards.ts";
 import {
+  areListedTogether,
   describeSite,
   findHostPortConnections,
   type HostPortConnection,
-  looksLikeEnsemble,
   placeService,
 } from "./compose-network.ts";
 import {
@@ -25,7 +25,7 @@ import {
   type Unevaluated,
 } from "./entrypoint.ts";
 import type { EnvFiles } from "./env-files.ts";
-import { hasPlaceholder } from "./env-variables.ts";
+import { hasPlaceholder, type Variables } from "./env-variables.ts";
 import { type ImageVersion, isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import type { Placement, Site } from "./placement.ts";
 import {
@@ -66,7 +66,11 @@ export interface ComposeServer extends ContainerServer {
   /** The line to quote, if the container seems to belong to an ensemble but has no server list. */
   readonly unlisted?: number;
   /** Set if the container is from a manifest. `withoutList` is the line to quote, if its only pod has no server list. */
-  readonly workload?: { readonly namespace: string; readonly withoutList: number | undefined };
+  readonly workload?: {
+    readonly namespace: string;
+    readonly withoutList: number | undefined;
+    readonly variables: Variables;
+  };
   readonly scaled?: Scaled;
   readonly miscalled?: readonly HostPortConnection[];
   /** A container without profiles always starts. */
@@ -102,8 +106,7 @@ export async function readCompose(
   const withoutList = unlisted.map(({ name }) => name);
   const values = settings.map(({ value }) => value);
   const isEnsemble =
-    withoutList.length > 1 &&
-    (looksLikeEnsemble(withoutList, values) || haveIdsOfEnsemble(unlisted.map(({ variables }) => variables)));
+    haveIdsOfEnsemble(unlisted.map(({ variables }) => variables)) || areListedTogether(withoutList, values);
   const place = (service: ComposeService) => placeService(service, project, runsZooKeeper(service));
   const placements = new Map([...services, ...project.inactive].map((service) => [service, place(service)]));
   const site = describeSite(project, [...placements.values()]);

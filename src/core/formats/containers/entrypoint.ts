@@ -150,7 +150,8 @@ export function mountsMyid(mounts: readonly Mount[], variables: Variables): bool
 
 /** For servers without a list. Two that lack even its variable may be the standalone servers of two data centres. */
 export function haveIdsOfEnsemble(servers: readonly Variables[]): boolean {
-  const ids = new Set(servers.flatMap((variables) => variables.get(...serverIdVariables)?.value || []));
+  // An id shows what the user meant, even under a name that the image does not read.
+  const ids = new Set(servers.flatMap(({ all }) => all.findLast(({ name }) => /^ZOO\w*_ID$/.test(name))?.value || []));
   const hasEmptyList = servers.some((variables) => variables.get(...serverListVariables));
   return ids.size > (hasEmptyList ? 1 : 2);
 }

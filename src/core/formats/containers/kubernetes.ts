@@ -172,7 +172,7 @@ export function findKubernetesServers(object: KubernetesObject): ComposeServer[]
       const isAlone = copies === 1 && cannotGetServerList(one) && server.ignored.length === 0;
       return {
         ...server,
-        workload: { namespace, withoutList: isAlone ? object.lineOf(["metadata"], "name") : undefined },
+        workload: { namespace, variables, withoutList: isAlone ? object.lineOf(["metadata"], "name") : undefined },
         neighbours: undefined,
         published: undefined,
         copies,

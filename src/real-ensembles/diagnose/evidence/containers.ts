@@ -1,5 +1,6 @@
 import { type DefinedContainer, listServerIds } from "../../../core/formats/containers/docker-commands.ts";
 import type { BadVariable } from "../../../core/formats/containers/entrypoint.ts";
+import type { Variables } from "../../../core/formats/containers/env-variables.ts";
 import type { Setup } from "../../../core/formats/containers/images.ts";
 import type { Evidence } from "../model/finding.ts";
 import type { MyidFile } from "./data-dir.ts";
@@ -14,7 +15,7 @@ export interface LocatedContainer extends DefinedContainer {
 export interface Container
   extends Pick<
     LocatedContainer,
-    "name" | "setup" | "scaled" | "unevaluated" | "placed" | "located" | "myid" | "dataLogDir"
+    "name" | "setup" | "scaled" | "unevaluated" | "neighbours" | "placed" | "located" | "myid" | "dataLogDir"
   > {
   /** The line that defines it. */
   readonly evidence: Evidence | undefined;
@@ -24,15 +25,13 @@ export interface Container
   readonly origin: string;
   /** From the image's tag. */
   readonly release: string | undefined;
-  /**
-   * "named" if it reaches other containers by name, "own" if none is known, undefined if it may use the host network.
-   */
-  readonly network: "own" | "named" | undefined;
   /** The line to quote, if the container should join an ensemble but has no server list. */
   readonly missingServerList: Evidence | undefined;
   /** Its variable for the server list has a value that the input does not show. */
   readonly hasUnreadList: boolean;
-  readonly workload: { readonly namespace: string; readonly withoutList: Evidence | undefined } | undefined;
+  readonly workload:
+    | { readonly namespace: string; readonly withoutList: Evidence | undefined; readonly variables: Variables }
+    | undefined;
   /** As when this container publishes `2182:2181`, and another one uses `zoo2:2182`. */
   readonly wrongPortAddresses: readonly {
     readonly address: string;
@@ -52,7 +51,7 @@ export function containerOf(
   origin: string,
   config: ConfigFile | undefined,
 ): Container {
-  const { unlisted, workload, neighbours, miscalled = [], badVariables } = server;
+  const { unlisted, workload, miscalled = [], badVariables } = server;
   const quote = (line: number | undefined) => (line === undefined ? undefined : source.quote(line));
   return {
     ...server,
@@ -60,7 +59,6 @@ export function containerOf(
     config,
     evidence: quote(server.command?.line) ?? config?.container?.evidence,
     release: server.version?.text,
-    network: neighbours === "services" ? "named" : neighbours && "own",
     missingServerList: quote(unlisted),
     hasUnreadList: hasUnreadList(server),
     workload: workload && { ...workload, withoutList: quote(workload.withoutList) },

@@ -168,6 +168,8 @@ test.each<[string, Files, string]>([
   ["one volume for both of these folders", mountedConfig("/srv/zk", "d#:/srv/zk", "d#:/data"), "0"],
   ["different ids and an empty list", withoutList((id) => ({ ZOO_MY_ID: id, ZOO_SERVERS: "" })), "1 no-server-list"],
   ["neither ids nor a list", withoutList(() => ({})), "0"],
+  ["numbered names, but neither ids nor a list", composeFile(services(() => ({ image: images.official }))), "0"],
+  ["mounted myid files", composeFile(officialServices({}, { volumes: ["./id:/data/myid"] })), "4 id"],
 ])("a Compose project with %s gets its answer", async (_, files, expected) => {
   expect(await summarize(files)).toBe(expected);
 });
@@ -179,6 +181,13 @@ test("an open line is named with its place, in each language", async () => {
     "server.3 (compose.yaml:2) could not be checked: the host has a variable that is not set.",
   );
   expect(await say("zh-CN")).toContain("无法检查 server.3（compose.yaml:2）：主机名中有未设置的变量。");
+});
+
+test("the fix for one volume saves every container's folders first, and does not guess which are the newest", async () => {
+  const { out } = await diagnose(composeFile(officialServices({}, { volumes: ["d:/data"] })));
+  const text = out.replace(/\s+/g, " ");
+  expect(text).toMatch(/out of each of these containers.*Stop S1, S2 and S3.*Keep the old volumes.*highest last zxid/);
+  expect(text).not.toContain("S1 only");
 });
 
 test("an exited container that another has replaced is left out", async () => {

@@ -109,7 +109,7 @@ describe("a fix for containers", () => {
 });
 
 describe("workloads without a server list", () => {
-  const numbered = sids.map((sid) => workload(`zk${sid}`));
+  const numbered = sids.map((sid) => workload(`zk${sid}`, { env: { ZOO_MY_ID: sid } }));
   const client = workload("app", { image: "app", env: { CONNECT: "east:2181,west:2181" } });
 
   test.each([
@@ -123,10 +123,13 @@ describe("workloads without a server list", () => {
 
   test.each([
     ["are only two", numbered.slice(1)],
-    ["have unrelated names", ["kafka-zk", "solr-zk", "hbase-zk"].map((name) => workload(name))],
-    ["are in different namespaces", sids.map((sid) => workload(`zk${sid}`, { namespace: `team${sid}` }))],
+    ["have no ids", sids.map((sid) => workload(`zk${sid}`))],
+    [
+      "are in different namespaces",
+      sids.map((sid) => workload(`zk${sid}`, { env: { ZOO_MY_ID: sid }, namespace: `team${sid}` })),
+    ],
     ["are copies of one", sids.map(() => workload("zk1"))],
-    ["have no pods", sids.map((sid) => workload(`zk${sid}`, { replicas: 0 }))],
+    ["have no pods", sids.map((sid) => workload(`zk${sid}`, { env: { ZOO_MY_ID: sid }, replicas: 0 }))],
     [
       "may mount one",
       sids.map((sid) => workload(`zk${sid}`, { env: { ZOO_MY_ID: sid }, more: "volumeMounts: [{mountPath: /conf}]" })),

@@ -1,4 +1,5 @@
-import { looksLikeEnsemble } from "../../../../core/formats/containers/compose-network.ts";
+import { areListedTogether } from "../../../../core/formats/containers/compose-network.ts";
+import { haveIdsOfEnsemble } from "../../../../core/formats/containers/entrypoint.ts";
 import type { Workload } from "../../../../core/formats/containers/kubernetes-workloads.ts";
 import { groupBy } from "../../../../core/lists.ts";
 import type { Rule } from "../../engine/rule.ts";
@@ -53,9 +54,10 @@ function findListOfOne(workload: Workload): FindingOf<"no-server-list">[] {
 function findSeparateWorkloads({ containers, objects }: Facts): Container[] {
   const standalone = containers.filter(({ workload }) => workload?.withoutList);
   const lines = objects.flatMap(({ text }) => text.split("\n"));
+  const haveIds = (group: Container[]) => haveIdsOfEnsemble(group.flatMap(({ workload }) => workload?.variables ?? []));
   return groupBy(standalone, ({ workload }) => workload?.namespace)
     .map((group) => groupBy(group, ({ name }) => name).map(([first]) => first))
-    .filter((group) => looksLikeEnsemble(namesOf(group), lines))
+    .filter((group) => haveIds(group) || areListedTogether(namesOf(group), lines))
     .flatMap((group) =>
       group.map((container) => ({ ...container, missingServerList: container.workload?.withoutList })),
     );

@@ -190,12 +190,12 @@ type Remedy = Pick<FindingOf<"cannot-bind">, "services" | "apart">;
 /** If one Compose file defines all containers, the fix is to use the service names. Otherwise, to listen on 0.0.0.0. */
 function findBindRemedy(facts: Facts): Remedy | undefined {
   const setup = findCommonSetup(facts, []);
-  const own = facts.containers.filter(({ network }) => network !== undefined);
+  const own = facts.containers.filter(({ neighbours }) => neighbours !== undefined);
   if (!setup || own.length === 0) return undefined;
   const { list, id } = setup;
   const wanted = Math.max(2, ...facts.configs.map(({ servers }) => servers.size));
   const containersInOneFile = groupBy(
-    own.filter(({ network }) => network === "named"),
+    own.filter(({ neighbours }) => neighbours === "services"),
     ({ origin }) => origin,
   ).find((group) => group.length >= wanted);
   return containersInOneFile

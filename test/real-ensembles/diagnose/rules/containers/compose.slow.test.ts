@@ -198,13 +198,17 @@ describe("containers without a server list", () => {
     "zookeeper:3.8",
     "wurstmeister/zookeeper",
     "bitnami/zookeeper:3.9",
-  ])("numbered containers of %s are reported", async (image) => {
-    expect(await summariseFindings(stack(image))).toEqual(["no-server-list undefined"]);
+  ])("containers of %s are reported only if a client lists them together", async (image) => {
+    expect(await summariseFindings(stack(image))).toEqual([]);
+    expect(await summariseFindings(stack(image, "", client("zk1:2181,zk2:2181")))).toEqual([
+      "no-server-list undefined",
+    ]);
   });
 
   test("are not reported if an env file or a volume may supply the list", async () => {
-    expect(await summariseFindings(stack("zookeeper:3.8", "    env_file: zk.env\n"))).toEqual([]);
-    expect(await summariseFindings(stack("zookeeper:3.8", '    volumes: ["./zoo.cfg:/conf/zoo.cfg"]\n'))).toEqual([]);
+    const withClient = (more: string) => summariseFindings(stack("zookeeper:3.8", more, client("zk1:2181,zk2:2181")));
+    expect(await withClient("    env_file: zk.env\n")).toEqual([]);
+    expect(await withClient('    volumes: ["./zoo.cfg:/conf/zoo.cfg"]\n')).toEqual([]);
   });
 
   test("two containers are reported only if a client lists both", async () => {

@@ -44,7 +44,7 @@ slowTest("one variable per server is reported, because no image reads such varia
   });
 });
 
-slowTest("numbered containers without a server list are reported", async () => {
+slowTest("containers without a server list are reported if they have ids", async () => {
   const bare = { kind: "no-server-list", hosts: ["zoo1", "zoo2", "zoo3"] };
   expect(
     await diagnoseWithStandaloneLog({ "run.sh": containers("zookeeper:3.8", (id) => `-e ZOO_MY_ID=${id}`) }),
@@ -52,7 +52,7 @@ slowTest("numbered containers without a server list are reported", async () => {
     found: [bare],
   });
   expect(await diagnoseWithStandaloneLog({ "run.sh": containers("zookeeper:3.8", () => "--net zk") })).toMatchObject({
-    found: [bare],
+    code: 0,
   });
   const mounted = containers("zookeeper:3.8", (id) => `-v /srv/zoo${id}.cfg:/conf/zoo.cfg`);
   expect(await diagnoseWithStandaloneLog({ "run.sh": mounted })).toMatchObject({ code: 0 });
