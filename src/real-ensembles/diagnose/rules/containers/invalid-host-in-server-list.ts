@@ -88,13 +88,7 @@ function findIsolatedContainers(facts: Facts): FindingOf<"no-such-host">[] {
   const servers = group.map(({ server }) => server);
   const ids = sortUnique(servers.flatMap(({ id }) => id ?? []));
   const isolated = servers.flatMap(({ placement }) => placement.name ?? []);
+  const evidence = servers.flatMap((server) => server.evidence ?? []);
   const detail = { ids, hosts: group[0].hosts, self: false, contained: true, known: [], isolated };
-  return [
-    findingFromFiles(
-      "error",
-      ids,
-      servers.flatMap(({ evidence }) => evidence ?? []),
-      { kind: "no-such-host", ...detail },
-    ),
-  ];
+  return [findingFromFiles("error", ids, evidence, { kind: "no-such-host", ...detail })];
 }
