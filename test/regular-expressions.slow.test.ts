@@ -68,6 +68,7 @@ const commands: readonly (readonly [line: string, stdin?: string])[] = [
   ["simulate", 'sid,zxid,notes\n1,8,"a, b"\n2,9,\n'],
   ["simulate", "S1 (1, 8), S2 (2, 9), S3 (3, 7). S2 is the leader and crashes."],
   ["simulate", "A (1, 8), B (2, 9)"],
+  ["simulate", "Leader crash\nsid,zxid,role\n1,8,\n2,9,leader\n"],
   ["simulate", `servers: 3\nsteps:\n${"  - write: 1\n".repeat(20_000)}`],
   ["simulate logs/leader-crash/zoo-1.cfg"],
   ["explain logs/leader-crash/*.log"],

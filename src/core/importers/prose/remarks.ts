@@ -11,7 +11,7 @@ const pauseWords = "pause|resum|\\bh[au]ng|fr[eo]e?z|suspend|\\bgc\\b|暂停|卡
 const partitionWords = "isolat|cut off|partition|split|connect|reach|network|\\blink|隔离|分区|失联|断开|网[络路]";
 const failWords =
   "crash|fail|\\b(down|off|die[sd]?|dead|gone|los[et]s?)\\b|kill|stop|shut|offline|outage|unavailable|terminat|" +
-  "remov|wipe|宕|当机|挂|崩|故障|停|关[掉闭机]|[下掉离]线|断|杀|死|坏|丢|不可用";
+  "remov|wipe|unplug|拔|宕|当机|挂|崩|故障|停|关[掉闭机]|[下掉离]线|断|杀|死|坏|丢|不可用";
 const otherWords = "recover|join|\\b(back|added|writes?|wrote)\\b|恢复|加入|写[了入]";
 const eventWords = [startWords, pauseWords, partitionWords, failWords, otherWords].join("|");
 
@@ -47,10 +47,20 @@ const statements = {
   role: "the (new |current )?leader|(^|the |both |all )followers|^\\W*leader (is|was|has|[a-z]+e[sd])\\b|leader.*[了后。]",
   // The line goes on with the story, and so with its servers.
   sequel: "^[#/* ]*(and )?(then|it|然后|接着|随后|它)(?![a-z])",
+  // "Half of the servers" and "the last one"
+  some: "\\b(one|half|majority|most|everything|(an?|another|<COUNT>) follower|node <IN_LETTERS>)s?\\b|有node|[一那几]台|过半|半数|一半|多数",
+  // Unlike the title "Node crash", it ends as a sentence does.
+  sentence: "(node|follower|observer|primary|master|^\\W*(the )?cluster).*[.!。了]$",
+  // In "S3 explodes" and "S3 is fenced", any verb is an event.
+  bareVerb: "^\\W*<NAME>( ((is|was|gets) [a-z]+ed|[a-z]+(s|ed))|被.+|[^ -~]{1,3}了)[.!。]?$",
 };
 
+/** These have an event word, but tell no event: "after the crash", "all nodes are up". */
+const noEvent =
+  /\b(?:(?:the|an?|this|our) (?:crash|restart|reboot|pause)|outage|fail(?:ure|over)|startup|network|(?:is|are) (?:up|reachable|connected))\b/gi;
+
 /**
- * True if the line states another size, a start order, a server's value, or a named server and an event.
+ * True if the line states another size, a start order, a server's value, or an event of some servers.
  * @param hasLeader whether a role, such as "the leader", names a server
  */
 export function mayChangeResult(line: string, serverCount: number, hasLeader: boolean): boolean {
@@ -59,7 +69,8 @@ export function mayChangeResult(line: string, serverCount: number, hasLeader: bo
   if (statesOtherSize(text, serverCount) || has("value") || has("values") || has("setting")) return true;
   if (has("order") && says(`${startWords}|order|顺序`, text)) return true;
   const namesServer = has("server") || has("sidFirst") || has("sidLast");
-  if (namesServer && has("property")) return true;
+  if ((namesServer && has("property")) || has("bareVerb")) return true;
+  if ((has("some") || has("sentence")) && hasEventWord(text.replace(noEvent, "_"))) return true;
   return hasEventWord(text) && (namesServer || has("sequel") || (hasLeader && has("role")));
 }
 

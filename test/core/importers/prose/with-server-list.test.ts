@@ -78,6 +78,40 @@ sampleEach([
     expect(await problemsOf(text, "f"), text).toEqual([expect.stringContaining(line)]);
 });
 
+test.each([
+  "More than half of the servers crash.",
+  "the last one pauses.",
+  "A follower is restarted",
+  "We kill the primary.",
+  "Server 3 explodes.",
+  "S2 is fenced.",
+  "过半节点挂了",
+  "有节点宕机了",
+  "2号被雷劈了。",
+])("%j tells an event in unknown words, and is refused", async (line) => {
+  for (const text of placeAroundTables(line))
+    expect(await problemsOf(text, "f"), text).toEqual([expect.stringContaining(line)]);
+});
+
+test.each([
+  "One node failure",
+  "All nodes are up.",
+  "Data of the servers before the crash.",
+  "S3 was upgraded in April.",
+  "2号换了新硬盘。",
+])("%j tells no event, and changes nothing", async (line) => {
+  const plain = await read(csv, "f");
+  for (const text of placeAroundTables(line)) expect(await read(text, "f"), text).toEqual(plain);
+});
+
+test("a sentence of words that could be headings is not dropped", async () => {
+  expect(await problemsOf(`${csv}Server two crashes`, "f")).toEqual([expect.stringContaining("Server two crashes")]);
+});
+
+test("a question may follow the values after a comma", async () => {
+  expect((await simulate("服务器1的zxid是5，服务器2的zxid是7，服务器3的zxid是6，谁是leader？")).leader).toBe(2);
+});
+
 test("a title gets a note only if it mentions a server or an event, and a remark always", async () => {
   expect((await simulate(`Lab 7\n${csv}`)).err).toBe("");
   expect((await simulate(`Leader crash\n${csv}`)).err).toContain('ignoring the title "Leader crash"');
