@@ -122,6 +122,25 @@ test.each([
   }
 });
 
+test("the end of a list of zxids is not taken for servers", async () => {
+  expect(await problemsOf("Three servers with zxids 3, 2 and 1 start together.", "f")).toHaveLength(1);
+  expect(await problemsOf("Three servers with zxids 3, 2, 1 start together.", "f")).toHaveLength(1);
+  expect(await flagsOf("Three servers with zxid 3, S2 and S1 start.")).toBe("--servers 3 --zxid 3 --start 2+1");
+});
+
+test("a running server may restart, but cannot come back", async () => {
+  expect(await flagsOf("Three servers. S2 leads. S1 restarts.")).toBe("--servers 3 --leader 2 --restart 1");
+  expect(await problemsOf("Three servers. S2 leads. S1 comes back.", "f")).toEqual([
+    expect.stringContaining('"S1 comes back" does not fit'),
+  ]);
+});
+
+test("a refusal advises to leave out a question that is still to be read", async () => {
+  const advice = expect.stringContaining("Leave out the question.");
+  expect(await problemsOf("Three servers. S3 explodes. Does it lead again?", "f")).toEqual([advice]);
+  expect(await problemsOf("Three servers. Who wins? S3 explodes.", "f")).not.toEqual([advice]);
+});
+
 test("a text without a size is asked for one", async () => {
   const { code, err } = await run(["simulate", "3号是leader，3号宕机"]);
   expect([code, err]).toEqual([2, expect.stringMatching(/cannot tell from ".*" how many servers there are/)]);
