@@ -16,6 +16,7 @@ test.each([
   ["Five servers, S5 leads. S5 fails, and then the new leader fails.", "5 --leader 5 --fail 5 --fail leader"],
   ["5 servers, the network splits into 1,2 and 3,4,5.", "5 --partition 1,2/3,4,5"],
   ["S1, S2 and S3 start in turn.", "3 --start 1,2,3"],
+  ["Five servers. S3 leads. S1 and S2 crash. They restart.", "5 --leader 3 --fail 1,2 --restart 1,2"],
   ["Five servers. S1 has zxid 9. S2 has zxid 8. S4 has zxid 8.", "5 --zxid 9,8,0,8,0 --down 3,5"],
   ["Leader crash\nThree servers. S3 leads.", "3 --leader 3"],
   ["集群有5个节点，按1到5的顺序依次启动，最后谁是leader？", "5 --start 1,2,3,4,5"],
@@ -120,6 +121,12 @@ test.each([
     expect(await flagsOf(story)).toBe(flags);
     expect((await run(["simulate", ...flags.split(" ")])).code).toBe(0);
   }
+});
+
+test("a sentence that can be cut in two ways is refused", async () => {
+  expect(await problemsOf("Five servers. Stop S1, S2, S3 and S4 pause.", "f")).toEqual([
+    expect.stringContaining('"Stop S1, S2, S3 and S4 pause." is not understood'),
+  ]);
 });
 
 test("the end of a list of zxids is not taken for servers", async () => {

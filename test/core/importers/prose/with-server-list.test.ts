@@ -108,6 +108,19 @@ test("a sentence of words that could be headings is not dropped", async () => {
   expect(await problemsOf(`${csv}Server two crashes`, "f")).toEqual([expect.stringContaining("Server two crashes")]);
 });
 
+test("a setting above a table is refused", async () => {
+  expect(await problemsOf(`quorum: 1\n${csv}`, "f")).toEqual([expect.stringContaining('"quorum: 1"')]);
+});
+
+test("a server that the table marks as down does not start with all the others", async () => {
+  expect((await simulate("sid,zxid,state\n1,9,down\n2,8,up\n3,8,up\nAll start in turn.")).leader).toBe(3);
+});
+
+test("a running server that the table lacks has an unknown zxid, not 0", async () => {
+  const { err } = await simulate(`${csv}There are 5 servers. All start together.`);
+  expect(err).toContain("the zxids of S4 and S5 are not given");
+});
+
 test("a question may follow the values after a comma", async () => {
   expect((await simulate("服务器1的zxid是5，服务器2的zxid是7，服务器3的zxid是6，谁是leader？")).leader).toBe(2);
 });
