@@ -77,6 +77,8 @@ const onMachines = (id: number) => ({
   volumes: ["./data:/data"],
   environment: { ZOO_MY_ID: id, ZOO_SERVERS: serverLines("10.0.0.").replace(`10.0.0.${id}`, "0.0.0.0") },
 });
+const viaGateway = (own: number) =>
+  [1, 2, 3].map((id) => `server.${id}=${id === own ? "0.0.0.0" : "172.17.0.1"}:288${id}:388${id};2181`).join(" ");
 const mountedConfig = (dataDir: string, ...volumes: string[]) => ({
   ...composeFile(
     services((id) => ({
@@ -160,6 +162,35 @@ test.each<[string, Files, string]>([
       ...composeFile(officialServices({}, { volumes: ["d:/data"] })),
       "compose.override.yaml": composeText(services((id) => ({ volumes: [`d${id}:/data`] }))),
     },
+    "0",
+  ],
+  [
+    "a port that a service with a profile takes",
+    composeFile(
+      withFields((id) => ({ ports: [`808${id}:8080`] })),
+      { ui: { image: "ui", ports: ["8082:80"], profiles: ["debug"] } },
+    ),
+    "0",
+  ],
+  [
+    "links on the bridge",
+    composeFile(officialServices({}, { network_mode: "bridge", links: ["zk1", "zk2", "zk3"] })),
+    "0",
+  ],
+  [
+    "a link to the wrong container",
+    composeFile(officialServices({}, { network_mode: "bridge", links: ["zk1", "zk2", "zk2:zk3"] })),
+    "1 no-such-host",
+  ],
+  ["one server that lacks its own listed name", composeFile({ oak: zk1 }), "4 name"],
+  [
+    "the bridge's gateway and published election ports",
+    composeFile(
+      withFields((id) => ({
+        ports: [`288${id}:288${id}`, `388${id}:388${id}`],
+        environment: { ZOO_MY_ID: id, ZOO_SERVERS: viaGateway(id) },
+      })),
+    ),
     "0",
   ],
   ["a mounted zoo.cfg", mountedConfig("/data"), "0"],
