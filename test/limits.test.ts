@@ -74,7 +74,7 @@ const enforced: Record<string, readonly (number | bigint)[]> = {
   "nesting of YAML": [maxDepth],
   "nesting of an export in JSON": [maxDepth],
   "expansions of YAML aliases": [maxAliases],
-  "size of a transposed table": [scenario.maxFieldRows, scenario.maxFieldCells],
+  "size of a table with one server per column": [scenario.maxFieldRows, scenario.maxFieldCells],
   "length of a text in sentences": [maxProseLength],
   "length of one sentence": [maxSentenceLength],
   "servers described in sentences": [maxProseServers],

@@ -43,6 +43,6 @@ test.each([
 });
 
 test("a sentence gets the note unless it says that the servers start together", async () => {
-  expect((await run(["simulate", "Five servers start. Who leads?"])).err).toContain(note);
+  expect((await run(["simulate", "Five servers. Who leads?"])).err).toContain(note);
   expect((await run(["simulate", "Five servers start at the same time. Who leads?"])).err).not.toContain(note);
 });

@@ -125,8 +125,8 @@ describe("a table's headline", () => {
     expect(leading).toEqual(["S3"]);
   });
 
-  test("denies a leader only if the logs show that too few voters are up", async () => {
-    expect((await readTable(oneLog("no-quorum", 1))).headline).toMatch(/there is no leader/i);
+  test("does not deny a leader that servers without a log may have", async () => {
+    expect((await readTable(oneLog("no-quorum", 1))).headline).toBe("The logs do not show who the leader is.");
     const { headline, text } = await readTable(oneLog("left-behind", 3));
     expect(headline).toContain("the logs do not show who the leader is");
     expect(text).not.toMatch(/nobody is elected|clients cannot/);

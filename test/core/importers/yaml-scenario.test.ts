@@ -7,18 +7,18 @@ describe("a note at the top level", () => {
   const failover = "zxids: [12, 11, 12]\nleader: 3\nfail: [3]\n";
 
   sampleEach([
-    [`name: exercise two\ndescription: S1 crashes too\n${failover}`, '"S1 crashes too" under "description"'],
-    [`${failover}comment: 2024\n`, '"2024" under "comment"'],
-    [`${failover}描述: 三台服务器\n`, '"三台服务器" under "描述"'],
+    [`name: exercise two\ndescription: S1 crashes too\n${failover}`, 'field "description"'],
+    [`${failover}comment: 2024\n`, 'field "comment"'],
+    [`${failover}描述: 三台服务器\n`, 'field "描述"'],
     [`${failover}notes: [a, b]\n`, 'field "notes"'],
-    [`name: two\ntitle: Failover\n${failover}`, '"two" under "name"'],
-    ['{"_comment": "mine", "zxids": [9, 8, 8]}', '"mine" under "_comment"'],
-    ["description: server 1 has a new disk\ncluster:\n  servers: 1\n", '"server 1 has a new disk" under'],
-    ["description: server 1 has a new disk\nnodes:\n  - sid: 1\n    zxid: 8\n", '"server 1 has a new disk" under'],
+    [`name: two\ntitle: Failover\n${failover}`, 'field "name"'],
+    ['{"_comment": "mine", "zxids": [9, 8, 8]}', 'field "_comment"'],
+    ["description: server 1 has a new disk\ncluster:\n  servers: 1\n", 'field "description"'],
+    ["description: server 1 has a new disk\nnodes:\n  - sid: 1\n    zxid: 8\n", 'field "description"'],
     ["description: server 1 has a new disk\nsid: 1 2 3\nzxid: 9 8 8\n", '"description: server 1 has a new disk"'],
-    ["comment: mine\nservers: [{ sid: 1, note: new }]\n", '"mine" and "new"'],
-  ])("is ignored and quoted: %j", async (text, quoted) => {
-    expect(await simulate(text)).toEqual({ leader: 1, err: expect.stringContaining(quoted) });
+    ["comment: mine\nservers: [{ sid: 1, note: new }]\n", 'field "comment"; the text under "note" for S1'],
+  ])("is ignored and named: %j", async (text, named) => {
+    expect(await simulate(text)).toEqual({ leader: 1, err: expect.stringContaining(named) });
   });
 
   test.each([

@@ -30,7 +30,7 @@ test("an earlier winner is told in the past tense, with the reason", async () =>
 
 test("an election that lasts to the end of the logs keeps the present tense", async () => {
   expect(await explainElection("no-quorum", 1, "--brief")).toMatch(
-    /^In election 1, S1 and S2 \(started\) looked for a leader\. There is no leader: only 2 of 5/,
+    /^In election 1, S1 and S2 \(started\) looked for a leader\. S1 and S2 have no leader\./,
   );
 });
 

@@ -78,7 +78,7 @@ test("a broker that has shut down can restart, but cannot fail", async () => {
     });
   await expect(readScenario(described({ restart: [2] }), "k.json")).resolves.toBeDefined();
   await expect(readScenario(described({ fail: [2] }), "k.json")).rejects.toThrow("steps[1].fail[0]");
-  await expect(readScenario(described({ restart: [3] }), "k.json")).rejects.toThrow("steps[1].restart[0]");
+  await expect(readScenario(described({ restart: [2, 3] }), "k.json")).rejects.toThrow("steps[1].restart[1]");
 });
 
 sampleEach(["constructor", "prototype", "__proto__"])(
