@@ -19,8 +19,9 @@
  * The past never changes a vote, which has the zxid and the epoch that the scenario gives.
  */
 
-import { maxOf, sidsOf, sortUnique } from "../../lists.ts";
-import { compareZxids, counterOf, epochOf, hasEpoch, isEpochStart } from "../../zxid.ts";
+import { groupBy, maxOf, sidsOf, sortUnique } from "../../lists.ts";
+import { compareZxids, counterOf, epochOf, hasEpoch, isEpochStart, makeZxid } from "../../zxid.ts";
+import { supportOf } from "../cluster/quorum.ts";
 import type { EpochBeginning, Past, TraceServer } from "../format/events.ts";
 import { mayWinFirstElection } from "./first-election.ts";
 import { createQuorumTest, hasVote, type Start, statesOwnPast } from "./start.ts";
@@ -84,7 +85,7 @@ function findJoiners(start: Start, epochs: readonly number[]): Joiners {
     return hasQuorum(joined.filter(({ epoch }) => epoch >= newest)) && !findDisagreement(joined, epochs);
   };
   const older = sortByZxid(given.filter((server) => epochOf(server.zxid) < newest && !isEmpty(server)));
-  const lastWrites = [...new Set(older.map(({ zxid }) => zxid))];
+  const lastWrites = listCandidates(older, newest, given);
   const highest = lastWrites.find(fits);
   if (highest === undefined) return asGiven(compareWitnesses(older, newest));
 
@@ -94,6 +95,14 @@ function findJoiners(start: Start, epochs: readonly number[]): Joiners {
   const needsOlder = !hasQuorum(given.filter(({ zxid }) => epochOf(zxid) >= newest));
   const isOnlyFit = needsOlder && lastWrites.findLast(fits) === highest;
   return { chosen, proven: isOnlyFit ? chosen : given };
+}
+
+/** The zxids of `older` that enough servers may end with. Counting is much faster than trying each of them. */
+function listCandidates(older: Servers, newest: number, servers: Servers): bigint[] {
+  const { need } = supportOf({ servers }, []);
+  const joinAnyway = servers.filter((one) => one.epoch >= newest || !isWrite(one.zxid)).length;
+  const alike = groupBy(older, ({ zxid }) => String(zxid));
+  return alike.filter((same) => joinAnyway + same.length >= need).map(([{ zxid }]) => zxid);
 }
 
 /** A guessed epoch shows nothing, and neither does the epoch that an empty follower takes from its leader. */
@@ -111,6 +120,10 @@ function joinAfter(lastWrite: bigint, epoch: number, servers: Servers): Servers 
   return servers.map((server) => (mayEndThere(server) && server.epoch < epoch ? { ...server, epoch } : server));
 }
 
+function isWitness({ zxid, epoch }: TraceServer): boolean {
+  return epoch > epochOf(zxid);
+}
+
 /** The first witness shows the beginning. One with a write goes before those with a zxid such as 3:0, which say less. */
 function listWitnesses(servers: Servers, epoch: number): Servers {
   const witnesses = sortByZxid(servers.filter((server) => epochOf(server.zxid) < epoch && server.epoch >= epoch));
@@ -120,8 +133,9 @@ function listWitnesses(servers: Servers, epoch: number): Servers {
 }
 
 function findDisagreement(servers: Servers, epochs: readonly number[]): Conflict | undefined {
+  const witnesses = servers.filter(isWitness);
   for (const epoch of epochs) {
-    const conflict = compareWitnesses(listWitnesses(servers, epoch), epoch);
+    const conflict = compareWitnesses(listWitnesses(witnesses, epoch), epoch);
     if (conflict) return conflict;
   }
   return undefined;
@@ -144,20 +158,23 @@ function findStaleWinner(start: Start, joined: Servers, epoch: number): Conflict
 /** Each epoch began after the highest older write that no witness rules out. */
 function listBeginnings({ chosen, proven, conflict }: Joiners, epochs: readonly number[]): EpochBeginning[] {
   const beginnings: EpochBeginning[] = [];
+  const chosenWitnesses = chosen.filter(isWitness);
+  const provenWitnesses = proven.filter(isWitness);
   let keptWrites = sortByZxid(chosen)
     .map(({ zxid }) => zxid)
     .filter(isWrite);
   for (const epoch of epochs) {
-    const shown = listWitnesses(chosen, epoch)[0]?.zxid;
-    if (shown !== undefined) keptWrites = keptWrites.filter((zxid) => zxid <= shown || epochOf(zxid) >= epoch);
-    const after = keptWrites.find((zxid) => epochOf(zxid) < epoch);
+    const start = makeZxid(epoch);
+    const shown = listWitnesses(chosenWitnesses, epoch)[0]?.zxid;
+    if (shown !== undefined) keptWrites = keptWrites.filter((zxid) => zxid <= shown || zxid >= start);
+    const after = keptWrites.find((zxid) => zxid < start);
     if (after === undefined) {
       // No server shows an older write that the epoch kept, so there is nothing to assume.
       if (shown !== undefined) beginnings.push({ epoch, after: shown });
     } else if (conflict) {
       beginnings.push({ epoch, after, doubt: "impossible" });
     } else {
-      const isProven = listWitnesses(proven, epoch)[0]?.zxid === after;
+      const isProven = listWitnesses(provenWitnesses, epoch)[0]?.zxid === after;
       beginnings.push({ epoch, after, ...(!isProven && { doubt: "assumed" }) });
     }
   }

@@ -38,9 +38,9 @@ function findUnrecordedPast(cluster: StartingValues): Past {
 }
 
 interface Epoch {
-  readonly epoch: number;
-  /** The highest zxid of this epoch that a server has. */
-  readonly last: bigint | undefined;
+  readonly start: bigint;
+  /** Up to the highest zxid of this epoch that a server has. All servers that have these writes share this range. */
+  readonly writes: ZxidRange;
   /** The last write before this epoch. Without it, the epoch kept all older writes. */
   readonly after: bigint | undefined;
 }
@@ -51,7 +51,11 @@ function listEpochs(servers: readonly TraceServer[], beginnings: readonly EpochB
   const lasts = new Map(zxids.map((zxid) => [epochOf(zxid), zxid]));
   const afters = new Map(beginnings.map(({ epoch, after }) => [epoch, after]));
   const epochs = sortUnique([...lasts.keys(), ...afters.keys()]).reverse();
-  return epochs.map((epoch) => ({ epoch, last: lasts.get(epoch), after: afters.get(epoch) }));
+  return epochs.map((epoch) => ({
+    start: makeZxid(epoch),
+    writes: [makeZxid(epoch, 1), lasts.get(epoch) ?? 0n],
+    after: afters.get(epoch),
+  }));
 }
 
 /** Goes back from the server's zxid. Of each older epoch, it has the writes that the later ones began with. */
@@ -59,10 +63,11 @@ function listWrites(server: TraceServer, epochs: readonly Epoch[]): readonly Zxi
   if (server.history) return server.history;
   const shared: ZxidRange[] = [];
   let limit = lastSharedZxid(server);
-  for (const { epoch, last = 0n, after } of epochs) {
-    if (epoch > epochOf(server.zxid)) continue;
+  for (const { start, writes, after } of epochs) {
+    if (start > server.zxid) continue;
+    const [first, last] = writes;
     const end = lowerZxid(limit, last);
-    if (end > makeZxid(epoch)) shared.push([makeZxid(epoch, 1), end]);
+    if (end >= first) shared.push(end === last ? writes : [first, end]);
     if (after !== undefined) limit = lowerZxid(limit, after);
   }
   const logged = (server.log ?? []).map((zxid): ZxidRange => [zxid, zxid]);
