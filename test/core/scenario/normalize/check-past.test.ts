@@ -7,6 +7,8 @@ test.each([
   ["1:9,1:8,2:1", "--leader 3 --write 1 --fail 3", "S1 has zxid 1:9 and S2 has zxid 1:8", "--zxid 1:9,2:1,2:1"],
   ["1:9,1:8,2:1", "--leader 3 --down 1 --restart 1", "epoch 2 began on a quorum", "--zxid 1:9,1:8,2:1 --epoch 1,2,2"],
   ["1:10,1:9,1:9", "--leader 3 --write 1 --start 1", "S1 has zxid 1:10", "--zxid 1:10,1:9,1:9 --epoch 1,2,2"],
+  ["3,5,4", "--leader 3 --partition 1,3/2 --heal", "S2 has zxid 5", "--zxid 3,4,4"],
+  ["3,5,4", "--leader 3 --pause 2 --resume 2", "S2 has zxid 5", "--zxid 3,4,4"],
   ["10,-,9", "--leader 3 --start 1", "S2 has the assumed zxid 10", "--zxid 10,9,9"],
   ["2:2,3:1,2:2", "--leader 1 --write 2 --start 2", "S2 is in epoch 3", "--zxid 2:2,3:1,2:2 --epoch 4,3,4"],
   ["1:1,1:1,2:1", "--leader 1 --start 3", "S3 is in epoch 2", "--zxid 1:1,1:1,2:1 --epoch 3,3,2"],
@@ -33,6 +35,8 @@ test.each([
 test.each([
   "--zxid 1:9,1:8,2:1 --leader 3 --fail 3 --write 1",
   "--zxid 1:10,1:9,1:9 --leader 3 --start 1",
+  "--zxid 3,5,4 --leader 3 --pause 3 --resume 3",
+  "--zxid 3,5,4 --leader 3 --partition 1,2/3 --heal",
   "--zxid 1:10,1:9,1:9 --leader 3 --down 1 --restart 1",
   "--zxid 1:9,1:8,1:8,2:1,1:7 --start 2+3+4,1 --write 1",
   "--zxid 1:9,1:8,2:1 --leader 3 --write 1 --protocol raft",
