@@ -351,6 +351,8 @@ slowTest("converting a cluster to flags and back gives the same cluster", async 
   );
   await fc.assert(
     fc.asyncProperty(flags, async (some) => {
+      // A server that rejoins a leader needs zxids that real servers can reach.
+      fc.pre(!(some.leader && some.steps && some.zxid?.includes(",")));
       const cluster = await withFlags({ servers: "5", ...some });
       expect(await withFlags(flagsFromCluster(cluster) ?? {})).toEqual(cluster);
     }),
