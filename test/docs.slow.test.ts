@@ -241,7 +241,9 @@ describe("the cautions about continuing a trace", () => {
   test("a trace keeps no names", async () => {
     const config = [1, 2, 3].map((sid) => `server.${sid}=zk-${sid - 1}:2888:3888\n`).join("");
     expect((await runStage("zk-elect simulate - --then --fail zk-2", config, root)).out).toContain("S3 fails");
-    expect(await continueTrace("-", "simulate - --then --fail zk-2", config)).toContain("S2 fails");
+    const { out: stdin } = await runStage("zk-elect simulate - --json", config, root);
+    expect((await run(["simulate", "-", "--then", "--fail", "zk-2"], { stdin })).code).toBe(2);
+    expect(await continueTrace("-", "simulate - --then --fail 3", config)).toContain("S3 fails");
   });
 
   test("a trace keeps no roles", async () => {
