@@ -147,6 +147,7 @@ describe("a split brain that has healed", () => {
     const text = await diagnose(filesOf("186-split-brain", "without-2"), { width: 200 });
     expect(text).toContain("Effect: S3 steps down, and serves no clients until it leads or follows again.\n");
     expect(text).not.toContain("no client is served");
+    expect(text).toContain("Warning [quorum-lost]");
   });
 
   test.each(["186-split-brain", "3114-split-brain"])("has one fix in %s, which removes no file", async (run) => {

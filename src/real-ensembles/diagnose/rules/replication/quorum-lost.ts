@@ -15,7 +15,7 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
   basis: "observed",
   rank: "symptom",
   tags: ["symptom-only"],
-  endsBy: ({ stopped, late }) => (stopped && !late ? ["service", "closing-status"] : ["closing-status"]),
+  endsBy: (finding) => (isExplainedByStops(finding) ? ["service", "closing-status"] : ["closing-status"]),
   servers: { recovered: findNextLeader },
   check: (facts) => findingsOf("quorum-lost", findLeaderLosses, facts),
   causedBy: [
@@ -57,6 +57,12 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
     },
   ],
 };
+
+/** The stops explain the loss if the leader would have kept its quorum without them. */
+function isExplainedByStops({ sids, synced, stopped, need, late }: FindingOf<"quorum-lost">): boolean {
+  if (!stopped || late) return false;
+  return synced === null || new Set([...sids, ...synced, ...stopped]).size >= need;
+}
 
 /** A leader that resumes after a pause finds that its followers have left. */
 function followsOwnSilence({ sids: [sid], first, last }: Finding, states: CauseContext["states"]): boolean {
