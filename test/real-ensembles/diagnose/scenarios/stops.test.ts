@@ -2,6 +2,8 @@
 
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
+import { follows, leads, looks, losesLeader, rejoins, starts } from "../support/ensemble-logs.ts";
+import { cfg, type LogEntry, logOf } from "../support/log-builder.ts";
 import { readSpecialLogs } from "../support/special-logs.ts";
 
 async function ask(command: string, files: Record<string, string>, ...options: string[]) {
@@ -51,6 +53,49 @@ describe("both followers reboot", () => {
     const { code, text } = await ask("diagnose", { "zk3.log": logs["zk3.log"] ?? "" });
     expect(code).toBe(1);
     expect(text).toContain("Warning [quorum-lost]");
+  });
+});
+
+describe("S1 stops, and the leader of five servers steps down until S1 is back", () => {
+  const syncedWith = (sids: string) => `Not sufficient followers synced, only synced with sids: [ [${sids}] ]`;
+
+  function diagnoseStepDown(reason: string, ...earlier: LogEntry[]) {
+    const stepsDown: LogEntry[] = [[61, `Shutdown called. For the reason ${reason}`], ...looks(61, 3)];
+    const stopsAndReturns: LogEntry[] = [[60, "Exiting JVM with code 0"], starts(69, 1), ...rejoins(70, 1, 3)];
+    const leadsAgain = leads(70, 3).filter(([, message]) => !message.startsWith("Notification: "));
+    return ask("diagnose", {
+      "zoo.cfg": cfg([1, 2, 3, 4, 5]),
+      "zk1.log": logOf(1, starts(0, 1), ...follows(1, 1, 3), ...stopsAndReturns),
+      "zk2.log": logOf(2, starts(0, 2), ...follows(1, 2, 3), losesLeader(61), ...looks(61, 2), ...rejoins(70, 2, 3)),
+      "zk3.log": logOf(3, starts(0, 3), ...leads(1, 3), ...earlier, ...stepsDown, ...leadsAgain),
+    });
+  }
+
+  test("the lost quorum is history if S1 would have completed the quorum", async () => {
+    const { code, text } = await diagnoseStepDown(syncedWith("2, 3"));
+    expect(text).toContain("Cause: S1 stopped");
+    expect(text).not.toContain("Warning");
+    expect(code).toBe(0);
+  });
+
+  test("the lost quorum is history if the leader does not list its followers", async () => {
+    const { code, text } = await diagnoseStepDown("Only 1 followers, need 2");
+    expect(text).toContain("Cause: S1 stopped");
+    expect(text).not.toContain("Warning");
+    expect(code).toBe(0);
+  });
+
+  test("the lost quorum is a problem if the leader lacked a quorum even with S1", async () => {
+    const { code, text } = await diagnoseStepDown(syncedWith("3"));
+    expect(text).toContain("Warning [quorum-lost]");
+    expect(code).toBe(1);
+  });
+
+  test("the lost quorum is a problem if the leader had just dropped a slow follower", async () => {
+    const dropsFollower: LogEntry = [55, "Closing connection to peer due to transaction timeout."];
+    const { code, text } = await diagnoseStepDown(syncedWith("2, 3"), dropsFollower);
+    expect(text).toContain("Warning [quorum-lost]");
+    expect(code).toBe(1);
   });
 });
 
