@@ -59,16 +59,19 @@ describe("both followers reboot", () => {
 describe("S1 stops, and the leader of five servers steps down until S1 is back", () => {
   const syncedWith = (sids: string) => `Not sufficient followers synced, only synced with sids: [ [${sids}] ]`;
 
-  function diagnoseStepDown(reason: string, ...earlier: LogEntry[]) {
+  const diagnoseStepDown = (reason: string, ...earlier: LogEntry[]) =>
+    ask("diagnose", filesOfStepDown(reason, earlier));
+
+  function filesOfStepDown(reason: string, earlier: LogEntry[] = []) {
     const stepsDown: LogEntry[] = [[61, `Shutdown called. For the reason ${reason}`], ...looks(61, 3)];
     const stopsAndReturns: LogEntry[] = [[60, "Exiting JVM with code 0"], starts(69, 1), ...rejoins(70, 1, 3)];
     const leadsAgain = leads(70, 3).filter(([, message]) => !message.startsWith("Notification: "));
-    return ask("diagnose", {
+    return {
       "zoo.cfg": cfg([1, 2, 3, 4, 5]),
       "zk1.log": logOf(1, starts(0, 1), ...follows(1, 1, 3), ...stopsAndReturns),
       "zk2.log": logOf(2, starts(0, 2), ...follows(1, 2, 3), losesLeader(61), ...looks(61, 2), ...rejoins(70, 2, 3)),
       "zk3.log": logOf(3, starts(0, 3), ...leads(1, 3), ...earlier, ...stepsDown, ...leadsAgain),
-    });
+    };
   }
 
   test("the lost quorum is history if S1 would have completed the quorum", async () => {
@@ -78,11 +81,17 @@ describe("S1 stops, and the leader of five servers steps down until S1 is back",
     expect(code).toBe(0);
   });
 
-  test("the lost quorum is history if the leader does not list its followers", async () => {
-    const { code, text } = await diagnoseStepDown("Only 1 followers, need 2");
-    expect(text).toContain("Cause: S1 stopped");
-    expect(text).not.toContain("Warning");
-    expect(code).toBe(0);
+  test("the lost quorum is a problem if the leader does not list its followers", async () => {
+    const { code, text } = await diagnoseStepDown("Only 0 followers, need 2");
+    expect(text).toContain("Warning [quorum-lost]");
+    expect(code).toBe(1);
+  });
+
+  test("the lost quorum is a problem with groups, where no count proves a quorum", async () => {
+    const files = filesOfStepDown(syncedWith("3"));
+    const { code, text } = await ask("diagnose", { ...files, "zoo.cfg": `${files["zoo.cfg"]}\ngroup.1=1:2:3:4:5\n` });
+    expect(text).toContain("Warning [quorum-lost]");
+    expect(code).toBe(1);
   });
 
   test("the lost quorum is a problem if the leader lacked a quorum even with S1", async () => {

@@ -58,10 +58,10 @@ export const quorumLostRule: Rule<"quorum-lost"> = {
   ],
 };
 
-/** The stops explain the loss if the leader would have kept its quorum without them. */
+/** The stops explain the loss if a count proves that the leader would have kept its quorum without them. */
 function isExplainedByStops({ sids, synced, stopped, need, late }: FindingOf<"quorum-lost">): boolean {
-  if (!stopped || late) return false;
-  return synced === null || new Set([...sids, ...synced, ...stopped]).size >= need;
+  if (!stopped || late || need === 0) return false;
+  return new Set([...sids, ...(synced ?? []), ...stopped]).size >= need;
 }
 
 /** A leader that resumes after a pause finds that its followers have left. */
