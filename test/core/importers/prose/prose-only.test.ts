@@ -15,6 +15,8 @@ test.each([
   ["Five servers, S3 was the leader. It crashed. We start it.", "5 --leader 3 --fail 3 --restart 3"],
   ["Five servers, S5 leads. S5 fails, and then the new leader fails.", "5 --leader 5 --fail 5 --fail leader"],
   ["5 servers, the network splits into 1,2 and 3,4,5.", "5 --partition 1,2/3,4,5"],
+  ["Five servers. S3 leads. S3 goes down. Which server will be elected, and why?", "5 --leader 3 --fail 3"],
+  ["An ensemble has five nodes. Three nodes fail. Can it still elect a leader?", "5 --fail 3,4,5"],
   ["S1, S2 and S3 start in turn.", "3 --start 1,2,3"],
   ["Five servers. S3 leads. S1 and S2 crash. They restart.", "5 --leader 3 --fail 1,2 --restart 1,2"],
   ["Five servers. S1 has zxid 9. S2 has zxid 8. S4 has zxid 8.", "5 --zxid 9,8,0,8,0 --down 3,5"],
@@ -143,7 +145,7 @@ test("a running server may restart, but cannot come back", async () => {
 });
 
 test("a refusal advises to leave out a question that is still to be read", async () => {
-  const advice = expect.stringContaining("Leave out the question.");
+  const advice = expect.stringContaining("Reword the text, and leave out its question.");
   expect(await problemsOf("Three servers. S3 explodes. Does it lead again?", "f")).toEqual([advice]);
   expect(await problemsOf("Three servers. Who wins? S3 explodes.", "f")).not.toEqual([advice]);
 });
