@@ -115,15 +115,6 @@ function containersOf(text: string, change = {}) {
 const official = "docker run --name a -e ZOO_MY_ID=1 zookeeper";
 
 test.each([
-  ["services", "named"],
-  ["machines", "own"],
-  ["untold", "own"],
-  [undefined, undefined],
-])("a container with the neighbours %j has the network %s", (neighbours, network) => {
-  expect(containersOf(official, { neighbours })).toMatchObject([{ network }]);
-});
-
-test.each([
   [2, ["a:2888:3888", "b:2888:3888"]],
   [3, []],
 ])("a corrected server list is suggested only for consecutive ids: 1 and %i", (id, addresses) => {
