@@ -3,7 +3,7 @@ export function sortUnique(numbers: Iterable<number>): number[] {
 }
 
 export function sidsOf(items: Iterable<{ readonly sid: number }>): number[] {
-  return sortUnique(Array.from(items, ({ sid }) => sid));
+  return sortUnique([...items].map(({ sid }) => sid));
 }
 
 /** `Math.max(...list)` overflows the stack at about 120,000 items. An empty list gives -Infinity. */

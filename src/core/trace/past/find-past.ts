@@ -184,7 +184,9 @@ function listBeginnings({ chosen, proven, conflict }: Joiners, epochs: readonly 
 /** Adds as few servers as a quorum needs, and first those that have `joined` the newest epoch. */
 function findAccepted(start: Start, joined: Servers): Past["accepted"] {
   const epoch = maxOf(start.servers.map((server) => server.epoch));
-  const given = sidsOf(start.servers.filter((server) => (server.acceptedEpoch ?? server.epoch) >= epoch));
+  const hasAccepted = (server: TraceServer) => (server.acceptedEpoch ?? server.epoch) >= epoch;
+  if (start.servers.every(hasAccepted)) return undefined;
+  const given = sidsOf(start.servers.filter(hasAccepted));
   const isQuorum = createQuorumTest(joined);
   if (isQuorum(given)) return undefined;
 
