@@ -99,7 +99,7 @@ describe("on Windows", () => {
       [/S3 is back/, "q"],
     ];
     const shown = await runOnConsole(["zk-elect simulate --servers 3 --leader 3 --play"], { replies });
-    assertShows(shown, "--servers 3 --leader 3 --then --fail 3 --restart S3 exit code 0");
+    assertShows(shown, "--servers 3 --leader 3 --then --fail 3 --start S3 exit code 0");
   });
 
   for (const [locale, lang] of Object.entries({ zh_CN: "zh-CN", zh_TW: "zh-TW", de_DE: "en" })) {
