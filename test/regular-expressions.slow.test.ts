@@ -2,8 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { analyse, type Literal } from "scslre";
-import ts from "typescript";
-import { expect, test, vi } from "vitest";
+import * as ts from "typescript/ast";
+import { API } from "typescript/sync";
+import { afterAll, expect, test, vi } from "vitest";
 import { listFiles } from "./support/list-files.ts";
 
 // A test file that mocks gets its own modules, so their constants are built while `RegExp` is watched.
@@ -31,8 +32,10 @@ function listExponential(expressions: readonly Expression[]): string[] {
 const literals: Expression[] = [];
 /** The calls of `new RegExp`, with their first argument. */
 const builders: { file: string; place: string; pattern: ts.Expression | undefined }[] = [];
+const compiler = new API();
+afterAll(() => compiler.close());
 for (const { file, text } of sources) {
-  const tree = ts.createSourceFile(file, text, ts.ScriptTarget.Latest);
+  const tree = compiler.createSourceFile(join(root, file), text).sourceFile;
   const placeOf = (node: ts.Node) => `${file}:${tree.getLineAndCharacterOfPosition(node.getStart(tree)).line + 1}`;
   const visit = (node: ts.Node): void => {
     if (ts.isRegularExpressionLiteral(node)) {
@@ -41,7 +44,7 @@ for (const { file, text } of sources) {
     }
     if (ts.isNewExpression(node) && node.expression.getText(tree) === "RegExp" && !file.startsWith("src/build/"))
       builders.push({ file, place: placeOf(node), pattern: node.arguments?.[0] });
-    ts.forEachChild(node, visit);
+    node.forEachChild(visit);
   };
   visit(tree);
 }

@@ -2,9 +2,10 @@
 // become descriptions, and a bigint becomes a hexadecimal zxid string.
 // Usage: generate-json-schemas.mjs [FILE]    the default is fixtures/schemas.json
 import { writeFileSync } from "node:fs";
-import ts from "typescript";
+import { isTypeNode, isUnionTypeNode } from "typescript/ast";
+import { API, SymbolFlags, TypeFlags } from "typescript/sync";
 import { schemasFile } from "./embed-json-schemas.mjs";
-import { createProgram } from "./typescript-program.mjs";
+import { createProgram, findExportedType } from "./typescript-program.mjs";
 
 const documents = "src/wiring/json-output-types.ts";
 
@@ -40,30 +41,34 @@ class SchemaMaker {
   }
 
   #nameOf(type) {
-    const symbol = type.aliasSymbol ?? type.symbol;
-    const isObject = type.isUnion() ? type.types.some((one) => one.flags & ts.TypeFlags.Object) : isShape(type);
-    if (!symbol || !isObject || symbol.name.startsWith("__") || type.aliasTypeArguments || type.typeArguments?.length)
-      return undefined;
+    const symbol = symbolOf(type);
+    const isObject = type.isUnionType() ? type.getTypes().some((one) => one.flags & TypeFlags.Object) : isShape(type);
+    if (!symbol || !isObject || symbol.name.startsWith("__") || this.#isGeneric(type)) return undefined;
     return isOwn(symbol) ? symbol.name : undefined;
   }
 
+  #isGeneric(type) {
+    const ownArguments = type.isTypeReference() ? this.#checker.getTypeArguments(type) : [];
+    return ownArguments.length > 0 || type.getAliasTypeArguments().length > 0;
+  }
+
   #inline(type) {
-    if (type.isUnion()) return this.#union(type);
-    if (type.flags & (ts.TypeFlags.Any | ts.TypeFlags.Unknown)) return {};
-    if (type.flags & ts.TypeFlags.BigIntLike) return zxid;
-    if (type.isStringLiteral() || type.isNumberLiteral()) return { const: type.value };
-    if (type.flags & ts.TypeFlags.BooleanLiteral) return { const: type.intrinsicName === "true" };
-    if (type.flags & ts.TypeFlags.StringLike) return { type: "string" };
-    if (type.flags & ts.TypeFlags.Number) return { type: "number" };
-    if (type.flags & ts.TypeFlags.Null) return { type: "null" };
+    if (type.isUnionType()) return this.#union(type.getTypes());
+    if (type.flags & (TypeFlags.Any | TypeFlags.Unknown)) return {};
+    if (type.flags & TypeFlags.BigIntLike) return zxid;
+    if (type.isStringLiteralType() || type.isNumberLiteralType()) return { const: type.value };
+    if (type.flags & TypeFlags.BooleanLiteral) return { const: type.value };
+    if (type.flags & TypeFlags.StringLike) return { type: "string" };
+    if (type.flags & TypeFlags.Number) return { type: "number" };
+    if (type.flags & TypeFlags.Null) return { type: "null" };
     if (this.#checker.isTupleType(type)) return this.#tuple(type);
     if (this.#checker.isArrayType(type)) {
       return { type: "array", items: this.#schema(this.#checker.getTypeArguments(type)[0]) };
     }
-    if (type.isIntersection() && type.types.some((one) => this.#nameOf(one) !== undefined)) {
-      return { allOf: type.types.map((one) => this.#schema(one)) };
+    if (type.isIntersectionType() && type.getTypes().some((one) => this.#nameOf(one) !== undefined)) {
+      return { allOf: type.getTypes().map((one) => this.#schema(one)) };
     }
-    if (type.getCallSignatures().length > 0 || !isShape(type) || isOfLibrary(type)) {
+    if (type.getCallSignatures().length > 0 || !isShape(type) || isOfLibrary(type.getSymbol())) {
       throw new Error(`no JSON is made of ${this.#checker.typeToString(type)}`);
     }
     return this.#object(type);
@@ -74,10 +79,10 @@ class SchemaMaker {
     return { type: "array", prefixItems: items, items: false, minItems: items.length };
   }
 
-  #union({ types }) {
-    const present = types.filter(({ flags }) => !(flags & ts.TypeFlags.Undefined));
-    const [texts, others] = split(present, (one) => one.isStringLiteral());
-    const [booleans, rest] = split(others, ({ flags }) => flags & ts.TypeFlags.BooleanLiteral);
+  #union(types) {
+    const present = types.filter(({ flags }) => !(flags & TypeFlags.Undefined));
+    const [texts, others] = split(present, (one) => one.isStringLiteralType());
+    const [booleans, rest] = split(others, ({ flags }) => flags & TypeFlags.BooleanLiteral);
     const options = [
       ...(texts.length > 1
         ? [{ type: "string", enum: texts.map(({ value }) => value) }]
@@ -96,9 +101,9 @@ class SchemaMaker {
       const description = commentOf(symbol, this.#checker);
       const schema = this.#schema(own);
       properties[symbol.name] = { ...schema, ...(description && { description }) };
-      if (!(symbol.flags & ts.SymbolFlags.Optional) && !mayBeUndefined(own)) required.push(symbol.name);
+      if (!(symbol.flags & SymbolFlags.Optional) && !mayBeUndefined(own)) required.push(symbol.name);
     }
-    const rest = this.#checker.getIndexTypeOfType(type, ts.IndexKind.String);
+    const rest = type.getStringIndexType();
     const description = unionMemberComment(type) ?? this.#ownComment(type);
     return {
       type: "object",
@@ -110,25 +115,25 @@ class SchemaMaker {
   }
 
   #ownComment(type) {
-    return this.#nameOf(type) && commentOf(type.aliasSymbol ?? type.symbol, this.#checker);
+    return this.#nameOf(type) && commentOf(symbolOf(type), this.#checker);
   }
 }
 
-const commentOf = (symbol, checker) =>
-  ts.displayPartsToString(symbol.getDocumentationComment(checker)).replaceAll("\n", " ");
+const commentOf = (symbol, checker) => symbol.getDocumentationComment(checker).replaceAll("\n", " ");
+const symbolOf = (type) => type.getAliasSymbol() ?? type.getSymbol();
 const split = (all, isFirst) => [all.filter(isFirst), all.filter((one) => !isFirst(one))];
-const isShape = (type) => Boolean(type.flags & (ts.TypeFlags.Object | ts.TypeFlags.Intersection));
+const isShape = (type) => Boolean(type.flags & (TypeFlags.Object | TypeFlags.Intersection));
 const mayBeUndefined = (type) =>
-  Boolean(type.flags & ts.TypeFlags.Undefined) || (type.isUnion() && type.types.some(mayBeUndefined));
-const isOwn = (symbol) => symbol.declarations?.some((node) => !node.getSourceFile().fileName.includes("node_modules"));
-const isOfLibrary = ({ symbol }) => symbol && !symbol.name.startsWith("__") && symbol.declarations && !isOwn(symbol);
+  Boolean(type.flags & TypeFlags.Undefined) || (type.isUnionType() && type.getTypes().some(mayBeUndefined));
+const isOwn = (symbol) => symbol.declarations.some(({ path }) => !path.includes("node_modules"));
+const isOfLibrary = (symbol) => symbol && !symbol.name.startsWith("__") && !isOwn(symbol);
 
 /** Returns the doc comment above one member of a union type (above its `|`). */
 function unionMemberComment(type) {
-  for (const one of type.types ?? [type]) {
-    let node = one.symbol?.declarations?.[0];
-    while (node && !ts.isUnionTypeNode(node.parent ?? node) && ts.isTypeNode(node.parent ?? node)) node = node.parent;
-    if (!node?.parent || !ts.isUnionTypeNode(node.parent)) continue;
+  for (const one of type.isIntersectionType() ? type.getTypes() : [type]) {
+    let node = one.getSymbol()?.declarations[0]?.resolve();
+    while (node && !isUnionTypeNode(node.parent ?? node) && isTypeNode(node.parent ?? node)) node = node.parent;
+    if (!node?.parent || !isUnionTypeNode(node.parent)) continue;
     const { types } = node.parent;
     const from = types[types.indexOf(node) - 1]?.end ?? node.parent.pos;
     const before = node.getSourceFile().text.slice(from, node.getStart());
@@ -144,19 +149,18 @@ function unionMemberComment(type) {
 
 /** A bare array, which some commands print in place of their document, has no version of its own. */
 function versionOf(type, checker) {
-  const forms = type.isUnion() ? type.types : [type];
+  const forms = type.isUnionType() ? type.getTypes() : [type];
   const [field] = forms.flatMap((form) => form.getProperty("version") ?? []);
   return checker.getTypeOfSymbol(field).value;
 }
 
 /** Returns the schema of each member of the `Documents` type, keyed by name. */
 function generateSchemas(program) {
-  const checker = program.getTypeChecker();
-  const module = checker.getSymbolAtLocation(program.getSourceFile(documents));
-  const all = checker.getExportsOfModule(module).find(({ name }) => name === "Documents");
+  const { checker } = program.getProject();
+  const all = findExportedType(program, documents, "Documents");
   const maker = new SchemaMaker(checker);
   return Object.fromEntries(
-    checker.getPropertiesOfType(checker.getDeclaredTypeOfSymbol(all)).map((symbol) => {
+    checker.getPropertiesOfType(all).map((symbol) => {
       const { name } = symbol;
       const type = checker.getTypeOfSymbol(symbol);
       const schema = {
@@ -170,5 +174,6 @@ function generateSchemas(program) {
   );
 }
 
-const schemas = generateSchemas(createProgram(documents));
+using compiler = new API();
+const schemas = generateSchemas(createProgram(compiler, documents));
 writeFileSync(process.argv[2] ?? schemasFile, `${JSON.stringify(schemas, null, 2)}\n`);

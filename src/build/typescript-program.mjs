@@ -1,20 +1,14 @@
-import ts from "typescript";
+import { resolve } from "node:path";
 
-/** Returns a `ts.Program` of one file and all that it imports. */
-export function createProgram(entryPoint) {
-  const { fileNames, options } = ts.getParsedCommandLineOfConfigFile("src/build/tsconfig.json", undefined, {
-    ...ts.sys,
-    onUnRecoverableConfigFileDiagnostic: (diagnostic) => fail([diagnostic]),
-  });
-  return ts.createProgram([entryPoint, ...fileNames], options);
+/** Returns the TypeScript program of one file and all that it imports. */
+export function createProgram(compiler, entryPoint) {
+  const { fileNames, options } = compiler.parseConfigFile(resolve("src/build/tsconfig.json"));
+  return compiler.createProgram([resolve(entryPoint), ...fileNames], options);
 }
 
-export function fail(diagnostics) {
-  throw new Error(
-    ts.formatDiagnostics(diagnostics, {
-      getCanonicalFileName: (name) => name,
-      getCurrentDirectory: ts.sys.getCurrentDirectory,
-      getNewLine: () => "\n",
-    }),
-  );
+/** Returns the type that a file exports under this name. */
+export function findExportedType(program, file, name) {
+  const { checker } = program.getProject();
+  const module = checker.getSymbolOfSourceFile(resolve(file));
+  return checker.getDeclaredTypeOfSymbol(checker.getMemberInModuleExports(module, name));
 }

@@ -1,5 +1,5 @@
 import { gunzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import * as zk from "../../src/index.ts";
 import "../support/seed.ts";
@@ -79,7 +79,7 @@ async function outputsOf(file: string, command: string, text: string): Promise<s
 }
 
 test.each(inputs)("a password planted in %s appears in no output of %s (%#)", async (file, command, textWith) => {
-  const property = fc.asyncProperty(secrets, async (secret) => {
+  const property = fc.property(secrets, async (secret) => {
     const outputs = await outputsOf(file, command, textWith(secret));
     expect(outputs.filter((output) => output.includes(marker))).toEqual([]);
     // The input is quoted, so the test fails without masking.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { property } from "../support/property-runs.ts";
 import { sampleEach, sampleRuns, slowTest } from "../support/tiers.ts";
@@ -40,7 +40,7 @@ const stories = fc
   });
 
 slowTest("a story runs as told, in flags, in a file, after --then and at the prompt", property, async () => {
-  const law = fc.asyncProperty(stories, async ({ servers, leader, steps }) => {
+  const law = fc.property(stories, async ({ servers, leader, steps }) => {
     const cluster = `--servers ${servers} --leader ${leader}`;
     const [first, ...others] = steps.map(([word, sid]) => `--${word} ${sid}`);
     const inFlags = await simulate([cluster, first, ...others].join(" "));
@@ -104,7 +104,7 @@ const beginnings = fc.constantFrom(
 );
 
 test("random steps give the same trace with --fail and with --stop, in the order typed", property, async () => {
-  const law = fc.asyncProperty(beginnings, stepFlags, async (beginning, steps) => {
+  const law = fc.property(beginnings, stepFlags, async (beginning, steps) => {
     const flags = `${beginning} ${steps.map(([flag, text]) => `--${flag} ${text}`).join(" ")}`;
     const withFail = await run(`simulate ${flags} --json`.split(" "));
     const withStop = await run(`simulate ${flags.replaceAll("--fail", "--stop")} --json`.split(" "));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   compareZxids,
@@ -26,8 +26,8 @@ test("a zxid is an epoch and a counter, of 32 bits each", () => {
   expect([firstOfEpoch(0x3_0000_0007n), firstOfEpoch(0x3_0000_0000n)]).toEqual([0x3_0000_0001n, 0x3_0000_0001n]);
 });
 
-test("a formatted zxid parses to the same value, and higher epochs sort later", () => {
-  fc.assert(
+test("a formatted zxid parses to the same value, and higher epochs sort later", async () => {
+  await fc.assert(
     fc.property(half, half, half, (epoch, counter, other) => {
       const zxid = makeZxid(epoch, counter);
       expect([epochOf(zxid), counterOf(zxid)]).toEqual([epoch, counter]);

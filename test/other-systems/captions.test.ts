@@ -1,5 +1,5 @@
 /** Checks the captions of the animations of other protocols against the raw trace. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Animation } from "../../src/core/render/animation.ts";
 import { serializeStep } from "../../src/core/scenario/normalize/to-json.ts";
@@ -94,7 +94,7 @@ const randomScenario = fc
 
 for (const protocol of comparableProtocolNames.filter((name) => name !== "zookeeper")) {
   slowTest(`the captions of random runs of ${protocol} are sentences about their own row`, property, async () => {
-    const holds = fc.asyncProperty(randomScenario, (text) =>
+    const holds = fc.property(randomScenario, (text) =>
       checkCaptions(["run.json", "--protocol", protocol], { "run.json": text }),
     );
     await fc.assert(holds, sampleRuns(20));

@@ -1,5 +1,5 @@
 /** Checks the lost writes of Raft and Kafka against slow models that follow every single write. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { countLostRecords } from "../../src/other-systems/kafka-controller/leader-changes.ts";
 import { kafkaControllerExtension } from "../../src/other-systems/kafka-controller/options.ts";
@@ -119,7 +119,7 @@ function findLostRaftWrites(lines: readonly any[]): string[] {
 slowTest("Raft loses the committed writes that its final leader lacks", property, async () => {
   let losses = 0;
   await fc.assert(
-    fc.asyncProperty(randomSteps, async (steps) => {
+    fc.property(randomSteps, async (steps) => {
       const scenario = JSON.stringify({ protocol: "raft", servers: 3, leader: 3, steps: withFinalLeader(steps) });
       const { out } = await run(["simulate", "-", "--json"], { stdin: scenario });
       const lines = out.split("\n").flatMap((line) => (line === "" ? [] : [JSON.parse(line)]));
@@ -141,7 +141,7 @@ function listRecords({ end, epochs }: ReplicaLog): string[] {
 slowTest("Kafka loses the committed records that its final leader lacks", property, async () => {
   let losses = 0;
   await fc.assert(
-    fc.asyncProperty(randomSteps, async (steps) => {
+    fc.property(randomSteps, async (steps) => {
       const kafka = { uncleanElection: true };
       const scenario = {
         protocol: "kafka-controller",

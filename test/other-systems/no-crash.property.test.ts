@@ -1,5 +1,5 @@
 /** Tests that no valid scenario ends in an internal error (exit code 3), under any protocol, command or format. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { serializeStep } from "../../src/core/scenario/normalize/to-json.ts";
 import { comparableProtocolNames } from "../../src/wiring/protocols/registry.ts";
@@ -82,7 +82,7 @@ for (const protocol of comparableProtocolNames) {
   ];
   for (const { name, scenario, choices, count } of sample(sizes, 1)) {
     slowTest(`${protocol} simulates and explains scenarios of ${name} servers`, property, async () => {
-      const holds = fc.asyncProperty(scenario, fc.constantFrom(...choices), terminals, (text, command, terminal) =>
+      const holds = fc.property(scenario, fc.constantFrom(...choices), terminals, (text, command, terminal) =>
         expectOutput([...command, "--protocol", protocol], text, terminal),
       );
       await fc.assert(holds, { ...sampleRuns(count), endOnFailure: scenario !== small });
@@ -91,7 +91,7 @@ for (const protocol of comparableProtocolNames) {
 }
 
 test("compare accepts scenarios of 1 to 60 servers", property, async () => {
-  const holds = fc.asyncProperty(fc.constantFrom(...comparisons), fc.oneof(small, medium), terminals, expectOutput);
+  const holds = fc.property(fc.constantFrom(...comparisons), fc.oneof(small, medium), terminals, expectOutput);
   await fc.assert(holds, { ...sampleRuns(8), endOnFailure: true });
 });
 

@@ -1,4 +1,5 @@
 import { createHash } from "node:crypto";
+import { type UniversalPlugin, unbiased } from "fast-check";
 
 /** Multiplies the number of runs of property tests. FC_RUNS=10 gives each test ten times its usual number. */
 const scale = Number(process.env["FC_RUNS"] ?? 1);
@@ -20,6 +21,6 @@ export function seedOf(name: string): number {
 }
 
 /** Options for a property test of one recording. With so few runs, fast-check would try only small values. */
-export function seededBy(name: string): { seed: number; unbiased: true } {
-  return { seed: seedOf(name), unbiased: true };
+export function seededBy(name: string): { seed: number; plugins: UniversalPlugin[] } {
+  return { seed: seedOf(name), plugins: [unbiased()] };
 }

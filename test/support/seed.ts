@@ -3,7 +3,7 @@
  * change that caused it. If FC_RUNS is set (it scales the number of cases), the seed is random, and a failure
  * prints that seed.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import "./english-errors.ts";
 
 if (process.env["FC_RUNS"] === undefined) fc.configureGlobal({ seed: 1 });

@@ -47,7 +47,7 @@ async function send(request: Request, timeoutMs: number, secureContext: SecureCo
   return new Promise((resolve) => {
     const exchange = new Exchange(socket, request.tls, timeoutMs, resolve);
     if ("word" in request) {
-      socket.on("data", (chunk) => exchange.add(chunk));
+      socket.on("data", (chunk: Buffer) => exchange.add(chunk));
       socket.on("end", () => exchange.end());
       socket.on("error", (error) => exchange.fail(error));
       // No newline: the server reads only four bytes, and an extra byte can cause a connection reset.

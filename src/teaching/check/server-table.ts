@@ -79,7 +79,9 @@ export class ServerTable {
   }
 
   /** A server that broadcasts receives its own copy at once. */
-  #run({ state, data, leader }: ServerEntry, input: ElectionInput): Transition {
+  #run(before: ServerEntry, input: ElectionInput): Transition {
+    const { data } = before;
+    let { state, leader } = before;
     const sends: Transition["sends"][number][] = [];
     const inputs = [input];
     for (const next of inputs) {

@@ -1,5 +1,5 @@
 /** The closed set of other spellings in docs/commands.md, and the near misses that stay refused. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { property, seededBy } from "../../support/property-runs.ts";
 import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
@@ -32,7 +32,7 @@ const styles = fc.record({
 
 slowTest("a random description gives the same trace in both spellings", property, async () => {
   await fc.assert(
-    fc.asyncProperty(descriptions, styles, async ({ zxids, order, failed, sideSize }, style) => {
+    fc.property(descriptions, styles, async ({ zxids, order, failed, sideSize }, style) => {
       const [left, right] = [order.slice(0, sideSize), order.slice(sideSize)];
       const usual = await call(
         `simulate --servers ${zxids.length} --zxid ${zxids} --start ${order} --fail ${failed} --restart ${failed} --partition ${left}/${right} --json`,

@@ -1,7 +1,7 @@
 /**
  * Generates random ensembles, votes and notifications. The values come from small ranges, so that they often coincide.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { ServerConfig } from "../../../src/core/election/election-state.ts";
 import { QuorumVerifier, type Voter } from "../../../src/core/election/quorum.ts";
 import type { Notification, PeerState, Vote } from "../../../src/core/election/vote.ts";

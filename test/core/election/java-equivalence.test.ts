@@ -1,5 +1,5 @@
 /** Tests that `stepElection` behaves like FastLeaderElection.java for any inputs, and never modifies its arguments. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ElectionInput } from "../../../src/core/election/effects.ts";
 import { type ElectionState, newServer, proposalNotification } from "../../../src/core/election/election-state.ts";
@@ -112,9 +112,9 @@ function sortSupporters(done: InputEffects): InputEffects {
 test(
   "any input sequence gives the same state, notifications, replies, timeouts and decisions as the Java code",
   property,
-  () => {
+  async () => {
     const seen = { quorum: 0, joined: 0 };
-    fc.assert(
+    await fc.assert(
       fc.property(serverHistory, ({ voters, sid, clock, events }) => {
         const twin = new JavaServer(sid, voters, clock);
         let server = newServer(buildServerConfig(sid, voters), clock);
@@ -136,8 +136,8 @@ test(
   },
 );
 
-test("a step does not modify its input state and is repeatable", property, () => {
-  fc.assert(
+test("a step does not modify its input state and is repeatable", property, async () => {
+  await fc.assert(
     fc.property(serverHistory, ({ voters, sid, clock, events }) => {
       let server = newServer(buildServerConfig(sid, voters), clock);
       const past: { server: ElectionState; input: ElectionInput; before: string; after: string }[] = [];

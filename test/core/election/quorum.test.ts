@@ -1,5 +1,5 @@
 /** Tests which sets of voters form a quorum, including a brute-force comparison over all subsets. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { QuorumVerifier, sumSupport, type Voter } from "../../../src/core/election/quorum.ts";
 import { property, runs } from "../../support/property-runs.ts";
@@ -60,8 +60,8 @@ test("half of a group's weight is not enough", () => {
   expect(verifier.containsQuorum([1, 3])).toBe(true);
 });
 
-test("every subset of every ensemble gets the same result as in the Java code", property, () => {
-  fc.assert(
+test("every subset of every ensemble gets the same result as in the Java code", property, async () => {
+  await fc.assert(
     fc.property(votersOf(7), (voters) => {
       const verifier = new QuorumVerifier(voters);
       const subsets = Array.from({ length: 2 ** voters.length }, (_, mask) =>
@@ -76,8 +76,8 @@ test("every subset of every ensemble gets the same result as in the Java code", 
   );
 });
 
-test("support is the same whether voters are added at once, one by one, or added and removed", property, () => {
-  fc.assert(
+test("support is the same whether voters are added at once, one by one, or added and removed", property, async () => {
+  await fc.assert(
     fc.property(votersOf(7), fc.array(fc.nat(6), { maxLength: 20 }), (voters, toggles) => {
       const verifier = new QuorumVerifier(voters);
       const inside = new Set<number>();

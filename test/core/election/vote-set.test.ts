@@ -1,5 +1,5 @@
 /** Tests the cached counts of `VoteSet` against a plain map that is searched with Java's Vote.equals. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { QuorumVerifier, type Support, type Voter } from "../../../src/core/election/quorum.ts";
 import type { Notification } from "../../../src/core/election/vote.ts";
@@ -90,8 +90,8 @@ function contentOf({ vote, electionEpoch, state }: Notification): unknown {
 test(
   "every version of a set agrees with a naive count, even after newer versions were derived from it",
   property,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(history, ({ voters, puts, asked }) => {
         const verifier = new QuorumVerifier(voters);
         const versions: Version[] = [{ set: VoteSet.empty(verifier), naive: new Map() }];

@@ -1,5 +1,5 @@
 /** Tests the order in which votes beat each other (totalOrderPredicate). */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { compareVotes, noVote, sameVote, type Vote } from "../../../src/core/election/vote.ts";
 import { property, runs } from "../../support/property-runs.ts";
@@ -45,12 +45,12 @@ test("the vote of a non-voting server loses to every other vote", () => {
   expect(compareVotes(noVote, noVote, 1)).toEqual({ wins: false, by: "equal" });
 });
 
-test("exactly one of two different votes wins, and the order is transitive", property, () => {
+test("exactly one of two different votes wins, and the order is transitive", property, async () => {
   const any = voteFor([0, 1, 2, null]);
   const beats = (a: Vote, b: Vote) => compareVotes(a, b, 1).wins;
   // Replace every vote without a candidate by `noVote`, because such a vote has no zxid or epoch of its own.
   const proper = any.map((one) => (one.leader === null ? noVote : one));
-  fc.assert(
+  await fc.assert(
     fc.property(proper, proper, proper, (a, b, c) => {
       expect(Number(beats(a, b)) + Number(beats(b, a))).toBe(sameVote(a, b) ? 0 : 1);
       if (beats(a, b) && beats(b, c)) expect(beats(a, c)).toBe(true);

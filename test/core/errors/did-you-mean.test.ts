@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { findClosestWord, unknownNameErrorCode } from "../../../src/core/errors/did-you-mean.ts";
 
@@ -65,8 +65,8 @@ test("a truncated scenario name gets a suggestion", () => {
   );
 });
 
-test("a known word matches itself, and a long enough word with one typo is found", () => {
-  fc.assert(
+test("a known word matches itself, and a long enough word with one typo is found", async () => {
+  await fc.assert(
     fc.property(fc.constantFrom(...known), fc.nat(), (word, position) => {
       expect(findClosestWord(word, known)).toBe(word);
       const at = position % word.length;

@@ -1,7 +1,7 @@
 /** Tests that every claim of an explanation is true of its trace, and that nothing that happened is left out. */
 
 import { readFile } from "node:fs/promises";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { encodeLine } from "../../../src/core/trace/format/encode-as-ndjson.ts";
@@ -25,8 +25,8 @@ async function readBack(lines: readonly TraceLine[]): Promise<TraceLine[]> {
 }
 
 describe("every claim of an explanation is true", () => {
-  slowTest("for any simulation", property, () => {
-    fc.assert(
+  slowTest("for any simulation", property, async () => {
+    await fc.assert(
       fc.property(runOf(), ({ cluster }) => {
         const lines = linesOf(cluster);
         expect(findFalseClaims(explain(lines), lines)).toEqual([]);
@@ -82,7 +82,7 @@ describe("every claim of an explanation is true", () => {
 describe("a trace that is written and read back", () => {
   slowTest("gets the same explanation as its simulation", property, async () => {
     await fc.assert(
-      fc.asyncProperty(runOf(), async ({ cluster }) => {
+      fc.property(runOf(), async ({ cluster }) => {
         const lines = linesOf(cluster);
         expect(explain(await readBack(lines))).toEqual(explain(lines));
       }),

@@ -1,6 +1,6 @@
 /** Tests finding the first point at which two runs differ. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import {
@@ -94,10 +94,10 @@ function applyOrSkip(cluster: Cluster, change: string): Cluster {
   }
 }
 
-slowTest("a run does not differ from itself, and swapping two runs mirrors the result", property, () => {
+slowTest("a run does not differ from itself, and swapping two runs mirrors the result", property, async () => {
   const changes = fc.constantFrom("zxid=9", "epoch=7", "role=observer", "down", "up");
   let mirrored = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(runOf({ maxSteps: 4 }), fc.nat(), changes, ({ cluster }, index, change) => {
       const one = run(cluster).explanation;
       const indexes = cluster.steps.map((_, step) => step);

@@ -1,7 +1,7 @@
 /**
  * Tests that the checker's reference model agrees with the trace. Otherwise it could not be used to check explanations.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { property, runs } from "../../support/property-runs.ts";
 import { runOf } from "../simulation/arbitrary.ts";
@@ -9,9 +9,9 @@ import { linesOf } from "./build-trace.ts";
 import { isQuorum } from "./checker/quorums.ts";
 import { ReferenceModel, supportersOf } from "./checker/reference-model.ts";
 
-test("the reference model's states, votes, tallies and decisions match the trace", property, () => {
+test("the reference model's states, votes, tallies and decisions match the trace", property, async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const reading = new ReferenceModel(linesOf(cluster));
       for (const { line, event } of reading.events) {

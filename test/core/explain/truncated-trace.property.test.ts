@@ -1,6 +1,6 @@
 /** Tests that the explanation of a truncated or incomplete trace is true of the events that the trace does have. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Explanation, Fact } from "../../../src/core/explain/explanation.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
@@ -46,8 +46,8 @@ describe("the explanation of a truncated trace is true", () => {
     for (const end of findTruncationPoints(lines, time)) checkTruncated(lines.slice(0, end));
   });
 
-  slowTest("if any simulation is cut at any point", property, () => {
-    fc.assert(
+  slowTest("if any simulation is cut at any point", property, async () => {
+    await fc.assert(
       fc.property(runOf(), fc.nat(), ({ cluster }, cut) => {
         const lines = linesOf(cluster);
         checkTruncated(lines.slice(0, 1 + (cut % (lines.length - 1))));
@@ -163,8 +163,8 @@ function findUncitedVotes(lines: readonly TraceLine[]): number[] {
 
 describe("the explanation of a trace with missing events", () => {
   for (const [way, keeps] of Object.entries(eventFilters)) {
-    test(`claims nothing unsupported if the trace has ${way}`, property, () => {
-      fc.assert(
+    test(`claims nothing unsupported if the trace has ${way}`, property, async () => {
+      await fc.assert(
         fc.property(
           runOf(),
           fc.nat(),
@@ -179,11 +179,11 @@ describe("the explanation of a trace with missing events", () => {
     });
   }
 
-  test("claims nothing unsupported if random events are missing", property, () => {
+  test("claims nothing unsupported if random events are missing", property, async () => {
     const kinds = new Set<Fact["kind"]>();
     let outvoted = 0;
-    fc.assert(
-      fc.property(runOf(), fc.infiniteStream(fc.nat(9)), ({ cluster }, chance) => {
+    await fc.assert(
+      fc.property(runOf(), fc.iterator(fc.nat(9), { minLength: Infinity }), ({ cluster }, chance) => {
         const lines = filterEvents(linesOf(cluster), "log", () => (chance.next().value ?? 0) > 0);
         const explanation = checkIncomplete(lines);
         for (const { kind } of explanation.parts.flatMap(({ facts }) => facts)) kinds.add(kind);
@@ -195,9 +195,9 @@ describe("the explanation of a trace with missing events", () => {
     expect(outvoted).toBeGreaterThan(0);
   });
 
-  test("covers every vote, even if the notification that caused it is missing", property, () => {
-    fc.assert(
-      fc.property(runOf(), fc.infiniteStream(fc.boolean()), ({ cluster }, chance) => {
+  test("covers every vote, even if the notification that caused it is missing", property, async () => {
+    await fc.assert(
+      fc.property(runOf(), fc.iterator(fc.boolean(), { minLength: Infinity }), ({ cluster }, chance) => {
         const lines = filterEvents(
           linesOf(cluster),
           "log",

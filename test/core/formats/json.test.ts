@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readJson } from "../../../src/core/formats/json.ts";
 import { scenarioAdvice } from "../scenario/field-advice.ts";
@@ -83,9 +83,9 @@ const roundBigints = (value: unknown): unknown => {
   return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, roundBigints(item)]));
 };
 
-test("any JSON parses as in JSON.parse, also with comments and trailing commas", () => {
+test("any JSON parses as in JSON.parse, also with comments and trailing commas", async () => {
   const blank = fc.constantFrom("", " ", "\n", "\t\r\n", "/* , ] */", "// }\n");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.jsonValue({ maxDepth: 4 }), fc.nat(3), blank, fc.boolean(), (value, indent, between, isSpare) => {
       const plain = JSON.stringify(value, null, indent);
       // Do not insert anything inside strings.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { readYaml } from "../../../src/core/formats/yaml.ts";
 import { positionAt } from "../../../src/core/text/line-and-column.ts";
@@ -29,7 +29,7 @@ const container = {
 
 sampleEach(["compose", "helm"] as const)("%s accepts any indentation inside quotes and brackets", async (dialect) => {
   const indents = fc.array(fc.nat(7), { minLength: 6, maxLength: 6 });
-  const law = fc.asyncProperty(indents, fc.constantFrom("\n", "\r\n"), async ([...widths], lineEnd) => {
+  const law = fc.property(indents, fc.constantFrom("\n", "\r\n"), async ([...widths], lineEnd) => {
     const text = wrapped.replaceAll("~", () => " ".repeat(widths.pop() ?? 0)).replaceAll("\n", lineEnd);
     const { data, offset } = await readYaml(text, dialect);
     expect(data).toEqual({ spec: { containers: [container] } });

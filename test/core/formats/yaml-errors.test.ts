@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
@@ -41,7 +41,7 @@ slowTest("no random edit of a scenario produces an error in the parser's jargon"
     sign: fc.constantFrom("", ...specialCharacters),
   });
   await fc.assert(
-    fc.asyncProperty(edit, async ({ text, at, without, sign }) => {
+    fc.property(edit, async ({ text, at, without, sign }) => {
       const begin = at % text.length;
       const problems = await problemsOf(text.slice(0, begin) + sign + text.slice(begin + without), "f");
       for (const problem of problems) {

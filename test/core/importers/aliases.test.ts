@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { serializeCluster } from "../../../src/core/scenario/normalize/to-json.ts";
@@ -284,7 +284,7 @@ function toRandomShorthand(description: object, choose: (count: number) => numbe
 
 slowTest("any cluster reads the same when it is written in shorthand", async () => {
   await fc.assert(
-    fc.asyncProperty(cluster, fc.infiniteStream(fc.nat(59)), async (any: Cluster, draws) => {
+    fc.property(cluster, fc.iterator(fc.nat(59), { minLength: Infinity }), async (any: Cluster, draws) => {
       const description = serializeCluster(any);
       const text = JSON.stringify(toRandomShorthand(description, (count) => Number(draws.next().value) % count));
       expect(await read(text)).toEqual(await read(JSON.stringify(description)));

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { formatProblem } from "../../../src/core/errors/input-error.ts";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
@@ -48,7 +48,7 @@ const damage = fc.record({ at: fc.nat(), cut: fc.nat(20), put: fc.oneof(fc.const
 
 test("any text gives either a cluster or one-line errors, in every language", async () => {
   await fc.assert(
-    fc.asyncProperty(undamagedText, fc.array(damage, { maxLength: 3 }), async (text, damages) => {
+    fc.property(undamagedText, fc.array(damage, { maxLength: 3 }), async (text, damages) => {
       const damaged = damages.reduce((rest, { at, cut, put }) => {
         const start = at % (rest.length + 1);
         return rest.slice(0, start) + put + rest.slice(start + cut);

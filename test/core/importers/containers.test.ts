@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
@@ -243,7 +243,7 @@ slowTest("any server list in containers gives the same servers as in a zoo.cfg",
     (value: string) => json({ kind: "ConfigMap", data: { ZOO_SERVERS: value } }),
   );
   await fc.assert(
-    fc.asyncProperty(servers, layouts, async (list, layout) => {
+    fc.property(servers, layouts, async (list, layout) => {
       const written = list.map(({ sid, role }, at) => `server.${sid}=zk${sid}:2888:3888${at === 0 ? "" : role};2181`);
       expect(await roles(layout(written.join(" ")))).toEqual(await roles(written.join("\n")));
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { serializeCluster } from "../../../src/core/scenario/normalize/to-json.ts";
 import { sampleEach, slowTest } from "../../support/tiers.ts";
@@ -60,7 +60,7 @@ slowTest("any cluster reads the same from an object literal as from JSON", async
   const begin = fc.constantFrom("", "const cluster = ", "export default ", "module.exports = ", "// ours\n");
   const note = fc.constantFrom("", "// as before", "/* { */");
   await fc.assert(
-    fc.asyncProperty(cluster, begin, note, async (any, before, comment) => {
+    fc.property(cluster, begin, note, async (any, before, comment) => {
       const description = JSON.parse(JSON.stringify(serializeCluster(any)));
       expect(await read(`${before}${formatAsSource(description, comment)};\n`, "-")).toEqual(
         await read(JSON.stringify(description)),

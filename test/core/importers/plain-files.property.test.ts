@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stringify } from "yaml";
 import { property } from "../../support/property-runs.ts";
@@ -42,7 +42,7 @@ slowTest(
   property,
   async () => {
     await fc.assert(
-      fc.asyncProperty(description, async ({ servers, optional, event, spelling, order, isBare }) => {
+      fc.property(description, async ({ servers, optional, event, spelling, order, isBare }) => {
         const used = order.filter((field) => ["sid", "zxid", "servers", event, ...optional].includes(field));
         const build = (nameOf: (field: Field) => string) => {
           const pick = (values: Partial<Record<Field, unknown>>) =>

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { property, runs } from "../../support/property-runs.ts";
@@ -41,7 +41,7 @@ async function traceOf(args: readonly string[], stdin?: string) {
 
 test("flags, a list of servers, lists of values and a table give the same trace", property, async () => {
   await fc.assert(
-    fc.asyncProperty(cluster, async ({ servers, first, hasLeader, failedWord, plural, writeList }) => {
+    fc.property(cluster, async ({ servers, first, hasLeader, failedWord, plural, writeList }) => {
       const all = (field: "sid" | "zxid" | "epoch") => servers.map((one) => one[field]);
       const sidsThat = (field: "fails" | "observes") => servers.filter((one) => one[field]).map(({ sid }) => sid);
       const failing = sidsThat("fails");

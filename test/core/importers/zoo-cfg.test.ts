@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parseServerRole } from "../../../src/core/formats/containers/server-line.ts";
 import { readProperties } from "../../../src/core/formats/java-properties.ts";
@@ -175,7 +175,7 @@ slowTest("server lines give the same sids and roles in any order and layout", as
   });
   const servers = fc.uniqueArray(server, { minLength: 1, maxLength: 7, selector: ({ sid }) => sid });
   await fc.assert(
-    fc.asyncProperty(servers, fc.constantFrom("\n", "\r\n"), async (list, end) => {
+    fc.property(servers, fc.constantFrom("\n", "\r\n"), async (list, end) => {
       const all = [{ ...list[0], role: "" } as (typeof list)[0], ...list.slice(1)];
       const lines = all.map(({ sid, host, role, client, equals, between }) => {
         return `${between}server.${sid}${equals}${host}:2888:3888${role}${client}\n`;

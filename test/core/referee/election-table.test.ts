@@ -1,6 +1,6 @@
 /** Checks the election tables of random simulations and of real logs against their raw trace events. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ElectionTableCell } from "../../../src/core/render/election-table/table.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -39,8 +39,8 @@ sampleEach([
 slowTest(
   "the election table matches the trace with weights, groups, wiped disks and interrupted steps",
   property,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(runOf(), ({ cluster }) => {
         expect(findElectionTableFaults(linesOf(cluster))).toEqual([]);
       }),

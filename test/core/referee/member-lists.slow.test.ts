@@ -1,6 +1,6 @@
 /** Checks random runs with differing member lists, and their views, against the events and the simulated disks. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { buildResult } from "../../../src/core/simulation/result.ts";
@@ -186,7 +186,7 @@ async function judge(cluster: Cluster): Promise<string[]> {
 test("each quorum is one of the server's own list, and every lost write is reported", property, async () => {
   const seen = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(scenarios, async (cluster) => {
+    fc.property(scenarios, async (cluster) => {
       for (const kind of await judge(cluster)) seen.add(kind);
     }),
     {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { wrapCount } from "../../../src/core/render/election-table/widths.ts";
 import { wrapToEmWidth } from "../../../src/core/render/picture/svg.ts";
@@ -55,13 +55,13 @@ test("a count of votes breaks only between two candidates", () => {
   expect(wrapCount("S2：3 票，过半", 0)).toEqual(["S2：3 票，过半"]);
 });
 
-test("wrapping loses no text, and only a single long word can exceed the width", () => {
+test("wrapping loses no text, and only a single long word can exceed the width", async () => {
   const words = fc.array(
     // Exclude words such as "ms" and "zxid", which wrapping keeps on the same line as their neighbour.
     fc.stringMatching(/^[a-z0-9,]{1,12}$/).filter((word) => !/\b(of|ms|s|min|h|zxid|sid|epoch)\b/.test(word)),
     { minLength: 1, maxLength: 20 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(words, fc.integer({ min: 4, max: 40 }), (list, width) => {
       const text = list.join(" ");
       const lines = wrap(text, width);

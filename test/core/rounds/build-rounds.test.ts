@@ -1,5 +1,5 @@
 /** Tests the grouping of a trace into sections and rounds. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { RoundLog, Section, ServerRound } from "../../../src/core/rounds/round-log.ts";
 import { RoundLogBuilder } from "../../../src/core/rounds/round-log-builder.ts";
@@ -151,8 +151,8 @@ test("a condensed round log counts a large ensemble's notifications instead of l
   expect(condensed.sections[0]?.rounds[1]?.rows.map(({ heardCount }) => heardCount)).toEqual(new Array(12).fill(11));
 });
 
-slowTest("the round log of any simulation has every step, vote, decision and state", property, () => {
-  fc.assert(
+slowTest("the round log of any simulation has every step, vote, decision and state", property, async () => {
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const lines: TraceLine[] = [traceHeader(cluster)];
       lines.push(simulate(cluster, (event) => lines.push(event)));

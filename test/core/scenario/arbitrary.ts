@@ -1,6 +1,6 @@
 /** Generators of random valid clusters, for property tests. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Cluster, LinkEnds, Server, Step } from "../../../src/core/scenario/model/cluster.ts";
 import { defaultNetwork, defaultTiming } from "../../../src/core/scenario/model/defaults.ts";
 

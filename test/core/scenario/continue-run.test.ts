@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { gunzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -49,7 +49,7 @@ test("a continued run repeats every event of the original run, and then takes th
     ),
   );
   await fc.assert(
-    fc.asyncProperty(scenario, fc.nat(), async (flags, choice) => {
+    fc.property(scenario, fc.nat(), async (flags, choice) => {
       const original = await traceOf(flags);
       const { servers } = original.result;
       const steps = [
@@ -159,7 +159,7 @@ describe("a trace takes --then", () => {
     const steps = fc.constantFrom("--stop leader", "--start all", "--stop 1 --start 1", "--heal --write 1");
     const commands = fc.constantFrom("simulate", "explain");
     await fc.assert(
-      fc.asyncProperty(scenario, steps, commands, async (flags, step, name) => {
+      fc.property(scenario, steps, commands, async (flags, step, name) => {
         const whole = await command(`${name} ${flags} --then ${step} --json -q`);
         const { code, out, err } = await onTrace(await saved(flags), `${name} t --then ${step} --json -q`);
         expect(whole).toMatchObject({ code, out, err });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { builtinDescription } from "../../../src/core/importers/builtin-scenarios.ts";
 import { readDescription } from "../../../src/core/importers/read-scenario-text.ts";
@@ -350,7 +350,7 @@ slowTest("converting a cluster to flags and back gives the same cluster", async 
     { requiredKeys: [] },
   );
   await fc.assert(
-    fc.asyncProperty(flags, async (some) => {
+    fc.property(flags, async (some) => {
       // A server that rejoins a leader needs zxids that real servers can reach.
       fc.pre(!(some.leader && some.steps && some.zxid?.includes(",")));
       const cluster = await withFlags({ servers: "5", ...some });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { parse } from "yaml";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
@@ -39,8 +39,8 @@ describe("the JSON Schema of a scenario", () => {
     for (const { text } of builtinScenarios()) expect(accepts(schema, parse(text))).toBe(true);
   });
 
-  slowTest("accepts every serialized cluster", () => {
-    fc.assert(
+  slowTest("accepts every serialized cluster", async () => {
+    await fc.assert(
       fc.property(cluster, (any) => {
         expect(accepts(schema, JSON.parse(JSON.stringify(serializeCluster(any))))).toBe(true);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
@@ -141,7 +141,7 @@ describe("a server that is described as down stays down until a step starts it",
       switched: fc.array(fc.constantFrom(...sids), { minLength: 1, maxLength: 4 }),
     });
     await fc.assert(
-      fc.asyncProperty(cases, async ({ form, order, downCount, hasLeader, switched }) => {
+      fc.property(cases, async ({ form, order, downCount, hasLeader, switched }) => {
         const down = new Set(order.slice(0, downCount));
         const stateOf = (sid: number) => {
           if (down.has(sid)) return "down";

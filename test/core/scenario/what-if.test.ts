@@ -1,6 +1,6 @@
 /** Tests the parsing of `--what-if` and the changed clusters that it produces. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import {
@@ -222,12 +222,12 @@ const anyChange: fc.Arbitrary<Change> = fc.oneof(
   }),
 );
 
-test("formatting any changes and parsing them again gives the same changes", property, () => {
+test("formatting any changes and parsing them again gives the same changes", property, async () => {
   const changes = fc.uniqueArray(anyChange, {
     minLength: 1,
     selector: (change) => (change.field === "start" ? "start" : `${change.sid}.${change.field.replace("down", "up")}`),
   });
-  fc.assert(
+  await fc.assert(
     fc.property(changes, (list) => {
       expect(parseChanges(formatChanges(list))).toEqual(list);
     }),
@@ -237,7 +237,7 @@ test("formatting any changes and parsing them again gives the same changes", pro
 
 slowTest("any text or change is either applied or rejected with an InputError", property, async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       anyCluster,
       fc.array(anyChange, { minLength: 1, maxLength: 3 }),
       fc.string(),

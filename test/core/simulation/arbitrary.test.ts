@@ -1,12 +1,13 @@
 /** Tests the generator itself, because a property of elections holds trivially in a run without one. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import { slowTest } from "../../support/tiers.ts";
 import { runOf, verifierOf } from "./arbitrary.ts";
 
-const clusters = fc.sample(runOf(), { numRuns: 300, seed: 1 }).map(({ cluster }) => cluster);
+const samples = await fc.sample(runOf(), { numRuns: 300, seed: 1 });
+const clusters = samples.map(({ cluster }) => cluster);
 
 /** A step counts as one election, however many servers become LEADING in it. */
 function summarizeRun(cluster: Cluster): { elections: number; leader: number | null } {

@@ -1,5 +1,5 @@
 /** Generates random clusters that are quick to simulate, with networks and scenario steps of every kind. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { QuorumVerifier } from "../../../src/core/election/quorum.ts";
 import type { Cluster, Server, Step, Timing } from "../../../src/core/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultTiming } from "../../../src/core/scenario/model/defaults.ts";

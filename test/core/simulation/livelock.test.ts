@@ -1,6 +1,6 @@
 /** Tests scenario steps in which elections repeat forever, because a server can reach only some of the others. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, LinkEnds } from "../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
@@ -80,7 +80,7 @@ slowTest("a reported livelock really continues if the simulation runs on", prope
   const groups = fc.array(someSids, { minLength: 1, maxLength: 4 });
   const links = fc.array(link, { maxLength: 5 }).map((each) => each.flat());
   await fc.assert(
-    fc.asyncProperty(groups, links, fc.constantFrom(null, 5), async (partition, cut, leader) => {
+    fc.property(groups, links, fc.constantFrom(null, 5), async (partition, cut, leader) => {
       const start = leader === null ? [{ start: sids }] : [];
       const cuts = cut.length > 0 ? [{ cut, for: 1 }] : [];
       const first = { servers, leader, steps: [...start, ...cuts, { partition }] };

@@ -1,5 +1,5 @@
 /** Tests that no leader is elected without a quorum, and that all servers follow one leader once the failures end. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, Server, Step } from "../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
@@ -68,9 +68,9 @@ function addRecoverySteps({ cluster, conditions }: Run, up: readonly Server[]): 
   };
 }
 
-slowTest("too few participants for a quorum never decide on a leader", property, () => {
+slowTest("too few participants for a quorum never decide on a leader", property, async () => {
   let most = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
       const few = pickLessThanQuorum(order, cluster.servers);
       const steps = restrictSteps(cluster.steps, new Set(few.map(({ sid }) => sid)));
@@ -89,8 +89,8 @@ slowTest("too few participants for a quorum never decide on a leader", property,
   expect(most).toBeGreaterThan(3);
 });
 
-test("servers that are cut off from every quorum never decide on a leader", property, () => {
-  fc.assert(
+test("servers that are cut off from every quorum never decide on a leader", property, async () => {
+  await fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
       const groups: number[][] = [];
       for (let left = [...order]; left.length > 0; ) {
@@ -111,10 +111,10 @@ test("servers that are cut off from every quorum never decide on a leader", prop
   );
 });
 
-slowTest("after the last fault, the running servers agree on one leader if they form a quorum", property, () => {
+slowTest("after the last fault, the running servers agree on one leader if they form a quorum", property, async () => {
   let elected = 0;
   let tooFew = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(shuffled, fc.nat(3), ({ run, order }, down) => {
       const up = order.slice(Math.min(down, order.length - 1));
       const result = simulate(addRecoverySteps(run, up));

@@ -1,5 +1,5 @@
 /** Compares the network for votes with a plain model that has one send queue for each pair of servers. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import type { Notification } from "../../../src/core/election/vote.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
@@ -142,7 +142,7 @@ const server = fc.constantFrom(...servers);
 const step = fc.tuple(fc.constantFrom(...(Object.keys(operations) as Name[]), ...common), server, server);
 const memberLists = fc.array(fc.oneof(fc.constant(voters), fc.subarray(voters)), { minLength: 4, maxLength: 4 });
 
-slowTest("after any faults, the same notifications are in flight as with one queue for each pair", property, () => {
+slowTest("after any faults, the same notifications are in flight as with one queue for each pair", property, async () => {
   const links = Links.of({ network: { ...defaultNetwork, cut: [] }, steps: [] } as unknown as Cluster);
   const check = (lists: number[][], steps: [Name, number, number][]) => {
     const network = new Network(servers, voters, defaultNetwork, links);
@@ -159,5 +159,5 @@ slowTest("after any faults, the same notifications are in flight as with one que
       expect(network.haveDelivered(a)).toBe(model.toVoters(a).some(({ waits }) => !waits));
     }
   };
-  fc.assert(fc.property(memberLists, fc.array(step, { minLength: 40, maxLength: 40 }), check), runs(100));
+  await fc.assert(fc.property(memberLists, fc.array(step, { minLength: 40, maxLength: 40 }), check), runs(100));
 });

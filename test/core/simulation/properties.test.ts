@@ -1,5 +1,5 @@
 /** Tests properties that hold for every simulation: of its trace, its elections and its result. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import type { TraceEvent } from "../../../src/core/trace/format/events.ts";
@@ -12,9 +12,9 @@ import { OutcomeCheck } from "./checks/outcome.ts";
 import { SafetyCheck } from "./checks/safety.ts";
 import { ServersCheck } from "./checks/servers.ts";
 
-slowTest("notifications arrive unchanged, in order and on time", property, () => {
+slowTest("notifications arrive unchanged, in order and on time", property, async () => {
   let settled = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new DeliveryCheck(cluster);
       let last: TraceEvent | undefined;
@@ -31,8 +31,8 @@ slowTest("notifications arrive unchanged, in order and on time", property, () =>
   expect(settled).toBeGreaterThan(0);
 });
 
-slowTest("every server votes, waits, counts, decides and replies like the Java code", property, () => {
-  fc.assert(
+slowTest("every server votes, waits, counts, decides and replies like the Java code", property, async () => {
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new ServersCheck(cluster);
       simulate(cluster, (event) => check.add(event));
@@ -42,8 +42,8 @@ slowTest("every server votes, waits, counts, decides and replies like the Java c
   );
 });
 
-slowTest("no election violates the safety properties", property, () => {
-  fc.assert(
+slowTest("no election violates the safety properties", property, async () => {
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new SafetyCheck(cluster);
       simulate(cluster, (event) => check.add(event));
@@ -52,8 +52,8 @@ slowTest("no election violates the safety properties", property, () => {
   );
 });
 
-test("the result matches the events, and is the same without an event listener", property, () => {
-  fc.assert(
+test("the result matches the events, and is the same without an event listener", property, async () => {
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const check = new OutcomeCheck(cluster);
       const result = simulate(cluster, (event) => check.add(event));

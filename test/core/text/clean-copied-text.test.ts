@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { stripPasteArtifacts } from "../../../src/core/text/clean-copied-text.ts";
 import { run } from "../../cli/fake-io.ts";
@@ -64,7 +64,7 @@ test("data outside a code block is read too", () => {
   expect(stripPasteArtifacts(text)).toBe("servers: 3\n   \nleader: 1\n   \n");
 });
 
-test("stripPasteArtifacts preserves the length of the text, and adds nothing but whitespace", () => {
+test("stripPasteArtifacts preserves the length of the text, and adds nothing but whitespace", async () => {
   const piece = fc.constantFrom(
     ">",
     "> ",
@@ -85,7 +85,7 @@ test("stripPasteArtifacts preserves the length of the text, and adds nothing but
     "$ ",
     "\u001b[0m",
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 20 }), (pieces) => {
       const text = pieces.join("");
       const plain = stripPasteArtifacts(text);

@@ -1,7 +1,7 @@
 import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test } from "vitest";
 import { decodeLogText, decodeNames, decodeStream } from "../../../src/core/text/decode.ts";
 import { readInputText } from "../../../src/real-ensembles/files/file-system.ts";
@@ -139,7 +139,7 @@ slowTest("any text in any chunks is decoded intact from UTF-8, and from UTF-16 w
     (one: string) => encodeUtf16(one, true, true),
   );
   await fc.assert(
-    fc.asyncProperty(text, encoded, fc.integer({ min: 1, max: 9 }), async (one, encode, piece) => {
+    fc.property(text, encoded, fc.integer({ min: 1, max: 9 }), async (one, encode, piece) => {
       expect(await decodeInChunks(encode(one), piece)).toBe(one);
     }),
     { numRuns: 50 },

@@ -1,5 +1,5 @@
 /** Tests that every trace line that the fast validator accepts is also accepted by valibot, with the same output. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as v from "valibot";
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
@@ -135,19 +135,19 @@ test("the fast validator accepts every sample line except the header", () => {
   expect(new Set(samples.map(typeOf))).toEqual(new Set(schemas.keys()));
 });
 
-slowTest("the fast validator agrees with valibot on arbitrarily changed lines", property, () => {
+slowTest("the fast validator agrees with valibot on arbitrarily changed lines", property, async () => {
   accepted = 0;
   refused = 0;
   const changes = fc.array(change, { minLength: 1, maxLength: 3 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...samples), changes, (line, made) => compare(typeOf(line), mutateLine(line, made))),
     sampleRuns(6000),
   );
   expect(Math.min(accepted, refused)).toBeGreaterThan(sampleRuns(600).numRuns);
 });
 
-slowTest("the fast validator agrees with valibot for each missing or odd field value", () => {
-  const values = fc.sample(unusualJson, { numRuns: 60, seed: 1 });
+slowTest("the fast validator agrees with valibot for each missing or odd field value", async () => {
+  const values = await fc.sample(unusualJson, { numRuns: 60, seed: 1 });
   for (const line of samples) {
     const count = listContainers(JSON.parse(line)).length;
     for (let container = 0; container < count; container++) {

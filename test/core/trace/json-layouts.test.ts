@@ -1,5 +1,5 @@
 /** Tests that a trace is read the same way however other programs or terminals have reformatted its lines. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { property, runs } from "../../support/property-runs.ts";
 import { slowTest } from "../../support/tiers.ts";
@@ -30,7 +30,7 @@ describe("a trace is read the same way in any layout", () => {
 
   slowTest("a trace wrapped at any width is read in chunks of any size", property, async () => {
     await fc.assert(
-      fc.asyncProperty(fc.integer({ min: 2, max: 300 }), fc.integer({ min: 1, max: 9000 }), async (width, size) => {
+      fc.property(fc.integer({ min: 2, max: 300 }), fc.integer({ min: 1, max: 9000 }), async (width, size) => {
         const broken = mapLines((line) => line.replace(new RegExp(`.{${width}}(?=.)`, "gu"), "$&\n")).join("\n");
         const chunks = Array.from({ length: Math.ceil(broken.length / size) }, (_, at) =>
           broken.slice(at * size, (at + 1) * size),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
@@ -51,11 +51,11 @@ slowTest("a trace with an observer has no gap under any protocol", async () => {
   }
 });
 
-test("any missing state or initial vote is detected, except a state that the server returns to at once", () => {
+test("any missing state or initial vote is detected, except a state that the server returns to at once", async () => {
   const reported = lines.flatMap((line, at) =>
     line.type === "state" || (line.type === "vote" && line.by === "initial") ? [at] : [],
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...reported), (at) => {
       const gap = findFirstGap(lines.toSpliced(at, 1));
       const { sid } = lines[at] as { sid: number };
@@ -66,10 +66,10 @@ test("any missing state or initial vote is detected, except a state that the ser
   );
 });
 
-test("any missing received vote is detected", () => {
+test("any missing received vote is detected", async () => {
   const received = lines.flatMap(({ type }, at) => (type === "receive" ? [at] : []));
   const count = received.length;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.subarray(received, { minLength: 1, maxLength: count - 1 }), (left) => {
       const gap = findFirstGap(lines.filter((_, at) => !left.includes(at)));
       expect(gap).toEqual({ votes: count - left.length, of: count });

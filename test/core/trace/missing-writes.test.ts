@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
@@ -24,8 +24,8 @@ function traceOf(cluster: Cluster): TraceLine[] {
   return [...lines, result];
 }
 
-slowTest("no complete trace is said to lack lines", property, () => {
-  fc.assert(
+slowTest("no complete trace is said to lack lines", property, async () => {
+  await fc.assert(
     fc.property(fc.oneof(zabRun, runOf()), ({ cluster }) => {
       const lines = traceOf(cluster);
       const gap = findGap(lines);

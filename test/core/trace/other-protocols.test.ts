@@ -2,7 +2,7 @@
  * Tests that traces of protocols other than ZooKeeper's are read back as they were written, and that errors in them are
  * reported.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test, vi } from "vitest";
 import { TraceError } from "../../../src/core/errors/input-error.ts";
 import { encodeLine } from "../../../src/core/trace/format/encode-as-ndjson.ts";
@@ -55,7 +55,7 @@ describe("a trace of another protocol", () => {
     expect(found[4]).toMatchObject({ zxid: 8n });
     const cut = fc.array(fc.nat(text.length), { maxLength: 5 });
     await fc.assert(
-      fc.asyncProperty(cut, async (places) => {
+      fc.property(cut, async (places) => {
         const ends = [...places.sort((a, b) => a - b), text.length];
         const pieces = ends.map((end, at) => text.slice(ends[at - 1] ?? 0, end));
         expect((await read(...pieces)).map(encodeLine).join("")).toBe(text);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
@@ -136,9 +136,9 @@ test("follower failures that leave a quorum cause no outage", async () => {
   ).toEqual([]);
 });
 
-slowTest("outages agree with a naive computation, and no write is committed during one", property, () => {
+slowTest("outages agree with a naive computation, and no write is committed during one", property, async () => {
   let found = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const events: TraceEvent[] = [];
       simulate(cluster, (event) => events.push(event));

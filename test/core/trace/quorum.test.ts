@@ -1,5 +1,5 @@
 /** Tests how a candidate's supporters are counted towards a quorum, as the tables show it. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { groupSupportOf, listHeavyVoters, shownSupportOf, supportOf } from "../../../src/core/trace/cluster/quorum.ts";
 import { property, runs } from "../../support/property-runs.ts";
@@ -24,8 +24,8 @@ test("groups are counted if servers have them, except for groups of weight 0", (
   expect(supportOf({ servers: heavy }, [2])).toMatchObject({ have: 0 });
 });
 
-test("exactly the sets that form a quorum reach the required support", property, () => {
-  fc.assert(
+test("exactly the sets that form a quorum reach the required support", property, async () => {
+  await fc.assert(
     fc.property(servers, fc.array(fc.nat(11)), (list, supporters) => {
       const { have, need, of } = supportOf({ servers: list }, supporters);
       expect(have >= need).toBe(verifierOf(list).containsQuorum(supporters));

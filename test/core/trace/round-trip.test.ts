@@ -1,5 +1,5 @@
 /** Tests that a written trace is read back unchanged, however it is split into chunks and lines. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { simulate } from "../../../src/core/simulation/simulate.ts";
 import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
@@ -30,7 +30,7 @@ test("the sample has every line type that a simulation writes, except for refuse
 
 test("the trace of any simulation is read as it was written", property, async () => {
   await fc.assert(
-    fc.asyncProperty(runOf({ maxSteps: 4 }), async ({ cluster }) => {
+    fc.property(runOf({ maxSteps: 4 }), async ({ cluster }) => {
       const written: TraceLine[] = [traceHeader(cluster)];
       const result = simulate(cluster, (event) => written.push(event));
       written.push(result);
@@ -65,7 +65,7 @@ const layouts: [string, string][] = [
 
 test.each(sample(layouts, 1))("a trace is read in chunks of any size: %s", async (_, layout) => {
   await fc.assert(
-    fc.asyncProperty(fc.array(fc.nat(), { maxLength: 12 }), async (places) => {
+    fc.property(fc.array(fc.nat(), { maxLength: 12 }), async (places) => {
       expect(await read(...splitIntoChunks(layout, places))).toEqual(lines);
     }),
     runs(15),

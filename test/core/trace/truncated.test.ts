@@ -1,5 +1,5 @@
 /** Tests that a truncated trace is read up to where it stops, and is distinguished from an invalid trace. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, onTestFinished, test, vi } from "vitest";
 import { InputError, TraceError } from "../../../src/core/errors/input-error.ts";
 import { consumeTrace, consumeWholeTrace } from "../../../src/core/trace/consume-trace.ts";
@@ -105,7 +105,7 @@ describe("a trace written as a JSON array", () => {
     ["on one line", oneLine],
   ])("%s, truncated anywhere, is read up to the last complete element", async (_, array) => {
     const [first] = (await readUntilError([array])).lines;
-    const ends = fc.sample(fc.nat(array.length - 1), { numRuns: 80, seed: 1 });
+    const ends = await fc.sample(fc.nat(array.length - 1), { numRuns: 80, seed: 1 });
     for (const end of [...ends, array.length - 1]) {
       const cut = array.slice(0, end);
       const { lines: read, error } = await readUntilError([cut]);
@@ -187,7 +187,7 @@ slowTest("damaged or truncated input gives the same result in chunks of any size
   const places = fc.array(fc.nat(text.length), { maxLength: 12 });
   const layouts = fc.constantFrom(text, `[${textLines.join(",\n")}]`, `\uFEFF${text.replaceAll("\n", "\r\n")}`);
   await fc.assert(
-    fc.asyncProperty(layouts, fc.option(damage), fc.nat(text.length), places, async (layout, damaged, end, cuts) => {
+    fc.property(layouts, fc.option(damage), fc.nat(text.length), places, async (layout, damaged, end, cuts) => {
       const cut = end % 3 === 0 ? layout.slice(0, end) : layout;
       const { at = 0, instead = "" } = damaged ?? {};
       const whole = damaged ? cut.slice(0, at) + instead + cut.slice(at + 1) : cut;

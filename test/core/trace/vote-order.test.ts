@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { compareVotes } from "../../../src/core/election/vote.ts";
 import { firstDifference, isBetterVote, sameVote } from "../../../src/core/trace/cluster/compare-votes.ts";
@@ -10,8 +10,8 @@ const vote = fc.record({
   peerEpoch: fc.integer({ min: 0, max: 2 }),
 });
 
-test("readers of traces order votes exactly as the election does", () => {
-  fc.assert(
+test("readers of traces order votes exactly as the election does", async () => {
+  await fc.assert(
     fc.property(vote, vote, (a, b) => {
       const { wins, by } = compareVotes(a, b, 1);
       expect([isBetterVote(a, b), firstDifference(a, b), sameVote(a, b)]).toEqual([wins, by, by === "equal"]);

@@ -1,5 +1,5 @@
 /** Checks each sentence on where a winner's epoch or zxid came from against the raw events of the same run. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { property, seededBy } from "../../support/property-runs.ts";
@@ -260,7 +260,7 @@ const originPattern = /S\d+ got (?:zxid|epoch) [^.]* in step \d+\./g;
 slowTest("an election has a sentence on a value if, and only if, the raw trace bears it out", property, async () => {
   let sentences = 0;
   await fc.assert(
-    fc.asyncProperty(randomFlags, async (flags) => {
+    fc.property(randomFlags, async (flags) => {
       const events = await readEvents(flags);
       const expected = events.flatMap(({ type, sid, leader, via, step }, index) => {
         const isElection = type === "decide" && via === "quorum" && sid === leader;
@@ -306,7 +306,7 @@ slowTest(
   async () => {
     let claims = 0;
     await fc.assert(
-      fc.asyncProperty(fc.noBias(randomSteps), async ({ servers, steps }) => {
+      fc.property(fc.noBias(randomSteps), async ({ servers, steps }) => {
         const notes = (await print(`simulate ${servers} ${steps.join(" ")} --full`)).split(/ Step (?=\d)/).slice(1);
         for (const note of notes.filter((one) => one.includes(withWrite))) {
           const number = Number.parseInt(note, 10);

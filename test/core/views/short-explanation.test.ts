@@ -1,5 +1,5 @@
 /** Tests that the short explanation is short and true of its trace. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { encodeLine } from "../../../src/core/trace/format/encode-as-ndjson.ts";
 import type { ResultEvent, TraceLine, VoteEvent } from "../../../src/core/trace/format/events.ts";
@@ -24,7 +24,7 @@ describe("the short explanation of any simulation", () => {
   slowTest("names the final leader, and only servers that voted for it as its voters", property, async () => {
     const seen = { leaderless: 0, voters: 0 };
     await fc.assert(
-      fc.asyncProperty(runOf(), async ({ cluster }) => {
+      fc.property(runOf(), async ({ cluster }) => {
         const lines = linesOf(cluster);
         const { leader } = lines.at(-1) as ResultEvent;
         const text = await explainTrace(lines);

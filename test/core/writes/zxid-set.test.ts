@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ZxidRange } from "../../../src/core/trace/format/events.ts";
 import { rangeOf, ZxidSet } from "../../../src/core/writes/zxid-set.ts";
@@ -8,8 +8,8 @@ const small = fc.bigInt({ min: 1n, max: 20n });
 const range = fc.tuple(small, small).map(([a, b]): ZxidRange => (a < b ? [a, b] : [b, a]));
 const change = fc.tuple(fc.constantFrom("add", "remove", "upTo"), range);
 
-test("a ZxidSet behaves like a plain set, and uses the fewest ranges possible", property, () => {
-  fc.assert(
+test("a ZxidSet behaves like a plain set, and uses the fewest ranges possible", property, async () => {
+  await fc.assert(
     fc.property(fc.array(change, { maxLength: 12 }), range, (changes, asked) => {
       let set = new ZxidSet();
       const plain = new Set<bigint>();

@@ -1,5 +1,5 @@
 /** Tests transaction logs, which are stored as ranges of consecutive zxids, against plain sets of the same zxids. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import {
   appendToLog,
@@ -45,9 +45,9 @@ function plain(log: TransactionLog): bigint[] {
   );
 }
 
-test("operations on zxid ranges agree with the same operations on single zxids", () => {
+test("operations on zxid ranges agree with the same operations on single zxids", async () => {
   const zxid = fc.tuple(fc.nat(4), fc.nat(7)).map(([epoch, counter]) => z(`${epoch}:${counter}`));
-  fc.assert(
+  await fc.assert(
     fc.property(some, some, zxid, fc.nat(20), (one, other, at, count) => {
       const { log, zxids } = one;
       expect(plain(log)).toEqual(zxids);

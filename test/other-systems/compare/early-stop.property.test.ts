@@ -1,6 +1,6 @@
 /** Repeated runs stop as soon as the protocol is idle. Tests that they measure the same values as a complete run. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import { builtinDescription } from "../../../src/core/importers/builtin-scenarios.ts";
@@ -45,7 +45,7 @@ sampleEach(comparableProtocolNames.filter((name) => name !== "zookeeper"))(
   async (protocol) => {
     let ran = 0;
     await fc.assert(
-      fc.asyncProperty(fc.constantFrom(...scenarios), fc.nat(2 ** 30), latency, async (name, seed, latency) => {
+      fc.property(fc.constantFrom(...scenarios), fc.nat(2 ** 30), latency, async (name, seed, latency) => {
         const cluster = builtin(name) as Cluster;
         const network = { ...cluster.network, latency, loss: 0 };
         const one = await loadProtocol(protocol, { ...cluster, network }, name);

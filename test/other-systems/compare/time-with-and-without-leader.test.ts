@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ServerState, SettledEvent, StepEvent } from "../../../src/core/trace/format/events.ts";
 import type { OwnEvent, RoleEvent } from "../../../src/core/trace/format/protocol-events.ts";
@@ -157,8 +157,8 @@ const trace = fc.array(event, { maxLength: 30 }).map((drawn) => {
   return { events, end: now };
 });
 
-slowTest("the times agree with a naive count, millisecond by millisecond", () => {
-  fc.assert(
+slowTest("the times agree with a naive count, millisecond by millisecond", async () => {
+  await fc.assert(
     fc.property(fc.option(sid), trace, fc.nat(5), (leader, { events, end }, more) => {
       const last = events.at(-1)?.type === "settled" ? end : end + more;
       const found = measureTimes(leader, events, last);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { explain } from "../../../src/index.ts";
@@ -29,7 +29,7 @@ const anyRecipe = fc.constantFrom(latch, selector);
 
 slowTest("a watch fires only once, and a znode is deleted when its session ends", property, async () => {
   await fc.assert(
-    fc.asyncProperty(randomFaultScenario(stepKinds), anyRecipe, async (text, options) => {
+    fc.property(randomFaultScenario(stepKinds), anyRecipe, async (text, options) => {
       expect(findViolations(runWithTrace(await read(text), options).events)).toEqual([]);
     }),
     sampleRuns(200),
@@ -39,7 +39,7 @@ slowTest("a watch fires only once, and a znode is deleted when its session ends"
 slowTest("crashes and partitions never cause two simultaneous leaders", property, async () => {
   const unpaused = stepKinds.filter((kind) => kind !== "pause" && kind !== "resume");
   await fc.assert(
-    fc.asyncProperty(randomFaultScenario(unpaused), anyRecipe, async (text, options) => {
+    fc.property(randomFaultScenario(unpaused), anyRecipe, async (text, options) => {
       const cluster = await read(text);
       for (const leading of selfDeclaredLeaders(runWithTrace(cluster, options).events, cluster.leader)) {
         expect(leading.length).toBeLessThan(2);
@@ -72,7 +72,7 @@ test("after a pause longer than the session timeout, two servers lead until the 
 
 slowTest("after all faults end, the first server in the queue leads", property, async () => {
   await fc.assert(
-    fc.asyncProperty(randomFaultScenario(stepKinds, true), anyRecipe, async (text, options) => {
+    fc.property(randomFaultScenario(stepKinds, true), anyRecipe, async (text, options) => {
       const { events, result } = runWithTrace(await read(text), options);
       const queue = events.findLast(({ type }) => type === "queue")?.["places"] as { sid: number }[];
       if (result.eligible.length > 0) expect(result.leader).toBe(queue[0]?.sid);
@@ -83,7 +83,7 @@ slowTest("after all faults end, the first server in the queue leads", property, 
 
 slowTest("a queued server that fails wakes only the server behind it", property, async () => {
   await fc.assert(
-    fc.asyncProperty(fc.integer({ min: 2, max: 9 }), fc.nat(8), fc.nat(1000), async (servers, at, seed) => {
+    fc.property(fc.integer({ min: 2, max: 9 }), fc.nat(8), fc.nat(1000), async (servers, at, seed) => {
       const sid = (at % servers) + 1;
       const text = JSON.stringify({ servers, leader: 1, steps: [{ fail: [sid] }], network: { seed } });
       const { events, result } = runWithTrace(await read(text), latch);

@@ -1,5 +1,5 @@
 /** Generates random clusters of a few nodes, with crashes, restarts, pauses and partitions. The network may be slow. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Cluster, Server, Step } from "../../../src/core/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultTiming } from "../../../src/core/scenario/model/defaults.ts";
 

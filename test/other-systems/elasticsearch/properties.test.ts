@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import type { ZenOptions } from "../../../src/other-systems/elasticsearch/options.ts";
@@ -15,8 +15,8 @@ function rulesOf(cluster: Cluster): { minimum: number; order: string } {
 }
 
 describe("under crashes, pauses and partitions", () => {
-  slowTest("masters are chosen by the rules and have enough joins and acknowledgements", property, () => {
-    fc.assert(
+  slowTest("masters are chosen by the rules and have enough joins and acknowledgements", property, async () => {
+    await fc.assert(
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(findViolations(run(cluster), rulesOf(cluster))).toEqual([]);
       }),
@@ -26,8 +26,8 @@ describe("under crashes, pauses and partitions", () => {
 
   // Both sides of a partition notice it within the same time. Pauses are tested separately, because a paused process
   // notices nothing.
-  slowTest("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, () => {
-    fc.assert(
+  slowTest("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, async () => {
+    await fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
         expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(maxDetectionMs);
       }),
@@ -35,8 +35,8 @@ describe("under crashes, pauses and partitions", () => {
     );
   });
 
-  slowTest("after all failures end, all nodes follow one master", property, () => {
-    fc.assert(
+  slowTest("after all failures end, all nodes follow one master", property, async () => {
+    await fc.assert(
       fc.property(clusters({ minimum: "majority", pauses: false, mend: true }), (cluster) => {
         const { leader, masters, servers } = resultOf(cluster);
         expect(leader).not.toBeNull();
@@ -50,8 +50,8 @@ describe("under crashes, pauses and partitions", () => {
   slowTest(
     "after pauses end, all nodes follow one master, except for an old master without followers",
     property,
-    () => {
-      fc.assert(
+    async () => {
+      await fc.assert(
         fc.property(clusters({ minimum: "majority", pauses: true, mend: true }), (cluster) => {
           const { leader, servers } = resultOf(cluster);
           expect(leader).not.toBeNull();
@@ -65,8 +65,8 @@ describe("under crashes, pauses and partitions", () => {
     },
   );
 
-  test("the same scenario gives the same trace", property, () => {
-    fc.assert(
+  test("the same scenario gives the same trace", property, async () => {
+    await fc.assert(
       fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
         expect(run(cluster)).toEqual(run(cluster));
       }),

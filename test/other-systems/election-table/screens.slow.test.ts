@@ -2,7 +2,7 @@
  * Tests that the output for Raft and Elasticsearch fits a screen, names servers in the form S3, and ends with the true
  * result.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { symbolsFor } from "../../../src/core/render/style.ts";
@@ -44,8 +44,8 @@ test.each(names)("%s: all output names servers in the form S3", async (name) => 
   }
 });
 
-test("the last row of Raft's election table matches the result, for any failures", property, () => {
-  fc.assert(
+test("the last row of Raft's election table matches the result, for any failures", property, async () => {
+  await fc.assert(
     fc.property(randomRun(), ({ cluster, options: given }) => {
       const events: ProtocolTrace["events"][number][] = [];
       const emit = (event: unknown) => events.push(event as ProtocolTrace["events"][number]);
@@ -58,8 +58,8 @@ test("the last row of Raft's election table matches the result, for any failures
   );
 });
 
-test("the last row of Elasticsearch's election table matches the result, for any failures", property, () => {
-  fc.assert(
+test("the last row of Elasticsearch's election table matches the result, for any failures", property, async () => {
+  await fc.assert(
     fc.property(clusters({ minimum: "any", pauses: true }), (cluster) => {
       const trace = runElasticsearch(cluster);
       const blocks = elasticsearch.presenter.electionTable?.(trace, options) ?? [];

@@ -1,5 +1,5 @@
 /** Tests Kafka's invariants under random crashes, pauses, cut links and network partitions. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Action, Step } from "../../../src/core/scenario/model/cluster.ts";
 import type { KafkaTrace } from "../../../src/other-systems/kafka-controller/facts.ts";
@@ -82,8 +82,8 @@ const randomScenario = fc.record({
 slowTest(
   "epochs increase, fenced controllers change nothing, leaders are in sync, and no committed record is lost",
   property,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(randomScenario, ({ steps, leader, counts, seed, latency, uncleanElection }) => {
         const begun = leader === null ? [scenarioStep({ kind: "start", sids }), ...steps] : steps;
         const cluster = clusterOf(counts, begun, leader, seed, latency);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { createSeededRandom } from "../../../src/core/simulation/seeded-random.ts";
 import { interleave } from "../../../src/other-systems/protocol-runner/network.ts";
@@ -18,9 +18,9 @@ function interleaveSlowly(queues: readonly (readonly number[])[], random: () => 
   return merged;
 }
 
-test("interleave takes the next item of a randomly chosen unfinished queue", () => {
+test("interleave takes the next item of a randomly chosen unfinished queue", async () => {
   const queues = fc.array(fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), { maxLength: 70, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(queues, fc.nat(), (lists, seed) => {
       expect(interleave(lists, createSeededRandom(seed))).toEqual(interleaveSlowly(lists, createSeededRandom(seed)));
     }),

@@ -2,7 +2,7 @@
  * Generates random Raft clusters with faults of every kind. They are small enough for their logs to be listed entry by
  * entry.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Action, Cluster, Server, Step } from "../../../src/core/scenario/model/cluster.ts";
 import { defaultCommitLogCount, defaultTiming } from "../../../src/core/scenario/model/defaults.ts";
 import type { RaftOptions } from "../../../src/other-systems/raft/model.ts";

@@ -1,5 +1,5 @@
 /** The recordings of real etcd check when these things happen. These tests check what is said about them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { defaultNetwork } from "../../../src/core/scenario/model/defaults.ts";
 import { traceHeader } from "../../../src/core/simulation/trace-header.ts";
@@ -18,9 +18,9 @@ function traceOf({ cluster, options }: Run): RaftTrace {
   return { header: traceHeader(cluster), events, result };
 }
 
-slowTest("once a run has settled, no server leads without a majority", property, () => {
+slowTest("once a run has settled, no server leads without a majority", property, async () => {
   let stepDowns = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(randomRun(), ({ cluster, options }) => {
       const steps = [...cluster.steps, { action: { kind: "wait", ms: 0 } } as const];
       const calm = { ...cluster, steps, network: { ...defaultNetwork, seed: cluster.network.seed } };
@@ -35,9 +35,9 @@ slowTest("once a run has settled, no server leads without a majority", property,
   expect(stepDowns).toBeGreaterThan(isQuickTier ? 0 : 20);
 });
 
-slowTest("the explanation agrees with the events on who stepped down, was ignored or won a term", property, () => {
+slowTest("the explanation agrees with the events on who stepped down, was ignored or won a term", property, async () => {
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(randomRun(), (random) => {
       const trace = traceOf(random);
       const { events } = trace;

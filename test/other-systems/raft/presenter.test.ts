@@ -1,6 +1,6 @@
 /** Tests that any Raft run can be explained in every language, from its trace alone. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as v from "valibot";
 import { describe, expect, test } from "vitest";
 import { blocksToMarkdown } from "../../../src/core/render/markdown.ts";
@@ -45,8 +45,8 @@ function renderAllTexts(trace: RaftTrace): string[] {
   });
 }
 
-slowTest("any complete or truncated run can be rendered in every language", property, () => {
-  fc.assert(
+slowTest("any complete or truncated run can be rendered in every language", property, async () => {
+  await fc.assert(
     fc.property(randomRun(), fc.nat(200), ({ cluster, options }, keep) => {
       const trace = traceOf(cluster, options);
       const cut = { ...trace, events: trace.events.slice(0, keep), result: undefined };
@@ -58,10 +58,10 @@ slowTest("any complete or truncated run can be rendered in every language", prop
   );
 });
 
-slowTest("Raft's events match their schemas and survive a JSON round trip", () => {
+slowTest("Raft's events match their schemas and survive a JSON round trip", async () => {
   const shapes = v.variant("type", presenter.schemas as never);
   const own = new Set(["candidate", "ballot", "won", "term", "append", "discard", "commit"]);
-  fc.assert(
+  await fc.assert(
     fc.property(randomRun(), ({ cluster, options }) => {
       for (const event of traceOf(cluster, options).events) {
         if (!own.has(event.type)) continue;

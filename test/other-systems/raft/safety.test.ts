@@ -2,7 +2,7 @@
  * Tests that Raft's guarantees (figure 3 of the Raft paper) hold in every run, and that the checker detects violations.
  */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { defaultNetwork, defaultTiming } from "../../../src/core/scenario/model/defaults.ts";
 import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
@@ -18,9 +18,9 @@ function simulateRun({ cluster, options }: Run) {
   return { lines, result };
 }
 
-slowTest("each term has at most one leader, logs match, and no committed entry is lost", property, () => {
+slowTest("each term has at most one leader, logs match, and no committed entry is lost", property, async () => {
   const seen = { leaders: 0, ballots: 0, commits: 0, discards: 0 };
-  fc.assert(
+  await fc.assert(
     fc.property(randomRun(), (run) => {
       const naive = new NaiveRaft(run.cluster);
       const { lines, result } = simulateRun(run);
@@ -35,8 +35,8 @@ slowTest("each term has at most one leader, logs match, and no committed entry i
   expect(seen.discards).toBeGreaterThan(isQuickTier ? 0 : 20);
 });
 
-slowTest("after all failures end, a leader is elected and commits new writes", property, () => {
-  fc.assert(
+slowTest("after all failures end, a leader is elected and commits new writes", property, async () => {
+  await fc.assert(
     fc.property(randomRun({ calm: true }), (run) => {
       const { result } = simulateRun(run);
       const voters = run.cluster.servers.filter(({ role }) => role === "participant");
@@ -49,8 +49,8 @@ slowTest("after all failures end, a leader is elected and commits new writes", p
   );
 });
 
-test("the same cluster gives the same trace", () => {
-  fc.assert(
+test("the same cluster gives the same trace", async () => {
+  await fc.assert(
     fc.property(randomRun(), (run) => {
       expect(simulateRun(run)).toEqual(simulateRun(run));
     }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
 import { runProtocol } from "../../../src/other-systems/protocol-runner/run.ts";
@@ -20,7 +20,7 @@ function simulateRace(cluster: Cluster, partitions: number) {
 
 slowTest("watches fire once, znodes end with their sessions, a partition has one owner", property, async () => {
   await fc.assert(
-    fc.asyncProperty(randomFaultScenario(faultKinds), fc.integer({ min: 1, max: 3 }), async (text, partitions) => {
+    fc.property(randomFaultScenario(faultKinds), fc.integer({ min: 1, max: 3 }), async (text, partitions) => {
       expect(findViolations(simulateRace(await read(text), partitions).events)).toEqual([]);
     }),
     runs(200),
@@ -29,7 +29,7 @@ slowTest("watches fire once, znodes end with their sessions, a partition has one
 
 slowTest("losing the leader fires one watch per partition and remaining replica", property, async () => {
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.integer({ min: 1, max: 7 }),
       fc.integer({ min: 1, max: 20 }),
       fc.nat(1000),

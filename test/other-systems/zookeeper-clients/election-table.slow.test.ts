@@ -2,7 +2,7 @@
  * Tests the election tables of the protocols that use the ZooKeeper service: the last row shows the true result,
  * whatever faults occur.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ElectionTable } from "../../../src/core/render/election-table/table.ts";
 import { symbolsFor } from "../../../src/core/render/style.ts";
@@ -77,7 +77,7 @@ test.each(subjects)(
     const loaded = await protocols[name]?.load();
     if (!loaded) throw new Error(`no protocol ${name}`);
     await fc.assert(
-      fc.asyncProperty(randomFaultScenario(faultKinds), async (text) => {
+      fc.property(randomFaultScenario(faultKinds), async (text) => {
         const trace = await traceOf(loaded, name, text);
         const events = trace.events as unknown as RawEvent[];
         const cells =

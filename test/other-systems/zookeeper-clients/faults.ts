@@ -2,7 +2,7 @@
  * Generates random faults for the protocols that use the ZooKeeper service, and checks their invariants from the trace
  * alone.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export interface RawEvent {
   readonly type: string;

@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { afterAll, expect, test } from "vitest";
 import type { FirstQuorum } from "../../../src/core/down-ensemble.ts";
 import type { Finding } from "../../../src/real-ensembles/diagnose/model/finding.ts";
@@ -160,7 +160,7 @@ test("a start order that is said to keep all writes does keep them", property, a
       expect(problems.includes("newest-data"), texts.brief).toBe(alwaysLoses);
     expect(markdown + texts.brief).not.toMatch(/no client/i);
   };
-  await fc.assert(fc.asyncProperty(stories, check), sampleRuns(300));
+  await fc.assert(fc.property(stories, check), sampleRuns(300));
   expect(Math.min(...Object.values(seen)), JSON.stringify(seen)).toBeGreaterThan(isQuickTier ? 0 : 100);
   if (!isQuickTier) expect(Math.min(...Object.values(plans)), JSON.stringify(plans)).toBeGreaterThan(0);
 });

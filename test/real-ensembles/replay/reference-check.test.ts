@@ -1,5 +1,5 @@
 /** Checks traces made from logs against a second, independent log parser. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { property, runs, seededBy } from "../../support/property-runs.ts";
 import { sample, sampleEach } from "../../support/tiers.ts";
@@ -34,7 +34,7 @@ test.for(sample(consistentRecordings, 2))(
   property,
   async (name) => {
     await fc.assert(
-      fc.asyncProperty(variantsOf(name), async ({ logs, whole }) => {
+      fc.property(variantsOf(name), async ({ logs, whole }) => {
         fc.pre(Object.values(logs).some((text) => electionLinePattern.test(text)));
         const wrong = findDiscrepancies({ files: logs, lines: await runTraceCommand(logs) }, whole);
         expect(wrong.filter((what) => whole || basicErrorPattern.test(what))).toEqual([]);

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { QuorumVerifier } from "../../../src/core/election/quorum.ts";
 import { normalize } from "../../../src/core/scenario/normalize/normalize.ts";
@@ -111,7 +111,7 @@ async function askStatus(ensemble: TrueEnsemble, { drawn, source, byAddress }: C
 
 test("every answer without a doubt agrees with a simulation of the true ensemble", property, async () => {
   const seen = new Set<string>();
-  const agrees = fc.asyncProperty(drawnCase, async (given) => {
+  const agrees = fc.property(drawnCase, async (given) => {
     const ensemble = buildEnsemble(given);
     const stopping = given.drawn.flatMap(({ stops }, index) => (stops ? index + 1 : []));
     fc.pre(stopping.length > 0 && hasQuorum(ensemble, isServing));
@@ -171,7 +171,7 @@ test(
   property,
   async () => {
     const seen = new Set<number>();
-    const isSafe = fc.asyncProperty(drawnResize, async ({ drawn, leaderIndex, showing, allowsMntr }) => {
+    const isSafe = fc.property(drawnResize, async ({ drawn, leaderIndex, showing, allowsMntr }) => {
       const all = drawn.map((_, index) => index + 1);
       const old = all.filter((sid) => drawn[sid - 1]?.isInOld);
       const stopping = all.filter((sid) => drawn[sid - 1]?.stops);

@@ -1,5 +1,5 @@
 /** Runs before each test file. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 // Any failure kills a mutant, so looking for the smallest one would only cost time.
 fc.configureGlobal({ ...fc.readConfigureGlobal(), endOnFailure: true });

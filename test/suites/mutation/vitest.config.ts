@@ -14,7 +14,7 @@ function addSwitches(code: string, id: string): string | undefined {
 const mutantsPlugin: Plugin = { name: "mutants", transform: { order: "pre", handler: addSwitches } };
 const additions = { plugins: [mutantsPlugin], test: { setupFiles: ["test/suites/mutation/setup.ts"] } };
 
-const { test } = projectConfig({ mode: "quick", command: "serve" });
-const projects = (test?.projects as ViteUserConfig[]).map((project) => mergeConfig(project, additions));
+const { test = {} } = projectConfig({ mode: "quick", command: "serve" });
+const projects = (test.projects as ViteUserConfig[]).map((project) => mergeConfig(project, additions));
 
 export default { test: { ...test, projects, reporters: [{}], passWithNoTests: true } };

@@ -1,7 +1,7 @@
 /**
  * Tests that every counterexample is a valid trace that violates its property, and that every view of it is accurate.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import type { TraceLine } from "../../../src/core/trace/format/events.ts";
@@ -96,7 +96,7 @@ slowTest("the counterexamples that random walks find in the built-in scenarios a
 test("the counterexamples of random scenarios are true", property, async () => {
   let found = 0;
   await fc.assert(
-    fc.asyncProperty(runOf(), fc.boolean(), async ({ cluster }, hasFaults) => {
+    fc.property(runOf(), fc.boolean(), async ({ cluster }, hasFaults) => {
       let violations: readonly Counterexample[] = [];
       try {
         violations = check(cluster, { walks: 30, ...(hasFaults && { faults }) }).violations;

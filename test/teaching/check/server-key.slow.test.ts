@@ -1,5 +1,5 @@
 /** The search merges server states with equal keys. If such states behaved differently, it would miss runs. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { ElectionInput } from "../../../src/core/election/effects.ts";
 import { type ElectionState, newServer, proposalNotification } from "../../../src/core/election/election-state.ts";
@@ -60,11 +60,11 @@ function feed(first: ElectionState, inputs: readonly ElectionInput[]): { state: 
 }
 
 const count = runs(4000).numRuns;
-const histories = fc.sample(fc.tuple(fc.constantFrom(0n, 1n), fc.array(input, { maxLength: 5 })), {
+const histories = await fc.sample(fc.tuple(fc.constantFrom(0n, 1n), fc.array(input, { maxLength: 5 })), {
   numRuns: count,
   seed: 1,
 });
-const futures = fc.sample(fc.array(input, { minLength: 3, maxLength: 6 }), { numRuns: 25, seed: 2 });
+const futures = await fc.sample(fc.array(input, { minLength: 3, maxLength: 6 }), { numRuns: 25, seed: 2 });
 const states = histories.map(
   ([zxid, inputs]) => feed(newServer(self, 0), [{ kind: "look", zxid, currentEpoch: 1 }, ...inputs]).state,
 );

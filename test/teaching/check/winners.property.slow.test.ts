@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { InputError } from "../../../src/core/errors/input-error.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
@@ -36,9 +36,9 @@ const seedOfRareWinner = 66;
 const anyCluster = runOf({ maxSteps: 5 }).map(({ cluster }) => cluster);
 const clusters = fc.oneof({ arbitrary: anyCluster, weight: 4 }, fc.nat(1000).map(withJitter));
 
-test("the winners of a complete search include the leader of every simulated run", property, () => {
+test("the winners of a complete search include the leader of every simulated run", property, async () => {
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(clusters, (cluster) => {
       if (cluster.servers.length > 6) return;
       const result = checkIfPossible(cluster);

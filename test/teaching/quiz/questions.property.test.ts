@@ -1,5 +1,5 @@
 import { readdirSync } from "node:fs";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { applyFlags } from "../../../src/core/scenario/flags/apply-flags.ts";
 import type { Cluster } from "../../../src/core/scenario/model/cluster.ts";
@@ -115,9 +115,9 @@ function findLeaderQuestionErrors(
 
 const text = (value: unknown) => JSON.stringify(value, (_, part) => (typeof part === "bigint" ? String(part) : part));
 
-slowTest("the quiz answers for 1,000 random elections match independently derived answers", () => {
+slowTest("the quiz answers for 1,000 random elections match independently derived answers", async () => {
   const kinds = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(2 ** 32 - 1), (seed) => {
       const ran = run(normalize(planSteps(applyFlags(undefined, generateRandomElection(seed)), {})));
       for (const { kind } of ran.questions) kinds.add(kind);
@@ -129,9 +129,9 @@ slowTest("the quiz answers for 1,000 random elections match independently derive
   expect([...kinds].sort()).toEqual(["clock", "data", "decision", "epoch", "last-write", "leader", "needed", "vote"]);
 });
 
-slowTest("the quiz answers are right for any run, including server and network faults", property, () => {
+slowTest("the quiz answers are right for any run, including server and network faults", property, async () => {
   let asked = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const ran = run(cluster);
       asked += ran.questions.length;

@@ -2,7 +2,7 @@
  * Tests that truncated or mutated traces of other protocols are shown as far as possible, or rejected with a line
  * number. They must never cause an internal error.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../cli/fake-io.ts";
 import { property } from "../../support/property-runs.ts";
@@ -79,7 +79,7 @@ test("a corrupted trace is either printed or rejected, in every format", propert
   const any = fc.constantFrom(...traces);
   const draws = fc.array(fc.nat(2 ** 20), { minLength: 8, maxLength: 24 });
   await fc.assert(
-    fc.asyncProperty(any, any, draws, fc.constantFrom(...commands), async (one, other, numbers, command) => {
+    fc.property(any, any, draws, fc.constantFrom(...commands), async (one, other, numbers, command) => {
       let at = 0;
       const draw = (below: number) => (numbers[at++ % numbers.length] ?? 0) % Math.max(1, below);
       let { lines } = one;

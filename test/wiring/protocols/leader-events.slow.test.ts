@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { type AnyEvent, type ClusterDescription, InputError, run, type StepDescription } from "../../../src/index.ts";
 import { comparableProtocolNames } from "../../../src/wiring/protocols/registry.ts";
@@ -64,7 +64,7 @@ test.each(comparableProtocolNames)(
     let laterSteps = 0;
     const candidates = fc.array(step, { minLength: 6, maxLength: 9 });
     await fc.assert(
-      fc.asyncProperty(beginning, network, candidates, async (first, network, candidates) => {
+      fc.property(beginning, network, candidates, async (first, network, candidates) => {
         const base = { servers: 5, protocol, network, ...first };
         let steps: readonly StepDescription[] = first.steps;
         // Each step that is kept can change the run before it, so check the whole run again.

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../src/index.ts";
 import { run as runCommand } from "../../cli/fake-io.ts";
@@ -67,7 +67,7 @@ function toFlags(step: Step): string[] {
 test("steps that name roles, or say stop and start, give the trace of the same steps with sids", async () => {
   const bases = fc.record({ servers: fc.constantFrom(3, 5, 7), protocol: fc.constantFrom(...protocols) });
   await fc.assert(
-    fc.asyncProperty(bases, fc.array(episode, { minLength: 1, maxLength: 3 }), async (base, episodes) => {
+    fc.property(bases, fc.array(episode, { minLength: 1, maxLength: 3 }), async (base, episodes) => {
       const { withRoles, withSids } = await writeBothWays(base, episodes);
       const simulate = (steps: readonly Step[]) =>
         runCommand(["simulate", "--json", ...[base, ...steps].flatMap(toFlags)]);

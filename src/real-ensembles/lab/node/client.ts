@@ -19,7 +19,7 @@ export function sendFourLetterWord(port: number, word: string): Promise<string> 
   return new Promise((resolve) => {
     let answer = "";
     const socket = connect({ host: loopback, port, timeout: answerTimeoutMs }, () => socket.write(word));
-    socket.on("data", (bytes) => {
+    socket.on("data", (bytes: Buffer) => {
       answer += bytes.toString();
     });
     socket.on("timeout", () => socket.destroy());
@@ -40,7 +40,7 @@ export class Session {
     this.#requests = requests;
     this.#socket = connect({ host: loopback, port }, () => this.#socket.write(buildConnectRequest()));
     // Ignore socket errors. The requests then never complete, and the caller reports a timeout.
-    this.#socket.on("error", () => {}).on("data", (bytes) => this.#receive(bytes));
+    this.#socket.on("error", () => {}).on("data", (bytes: Buffer) => this.#receive(bytes));
   }
 
   get isAnswered(): boolean {

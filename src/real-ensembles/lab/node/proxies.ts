@@ -103,7 +103,7 @@ export class Proxies {
   #read(connection: Connection, socket: Socket, pending: Pending): void {
     // Errors need no handling here, because a "close" event always follows.
     socket.on("error", () => {});
-    socket.on("data", (bytes) => {
+    socket.on("data", (bytes: Buffer) => {
       pending.bytes = concat(pending.bytes, bytes);
       this.#deliver(connection);
     });

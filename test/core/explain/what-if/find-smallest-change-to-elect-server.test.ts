@@ -1,6 +1,6 @@
 /** Tests that the smallest change makes a server win, and that the next smaller change does not. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { ChangeFact } from "../../../../src/core/explain/what-if/results.ts";
 import { findSmallestChange } from "../../../../src/core/explain/what-if/why-not.ts";
@@ -156,9 +156,9 @@ test("no change is found if the scenario has no election", async () => {
   expect(await smallestFor({ servers: 3, leader: 1, steps: [{ write: 1 }] }, 3)).toBe("no-election");
 });
 
-slowTest("in any cluster, every reported change is confirmed by simulation", property, () => {
+slowTest("in any cluster, every reported change is confirmed by simulation", property, async () => {
   let confirmed = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(runOf({ maxSteps: 5 }), ({ cluster }) => {
       const { leader } = simulate(cluster);
       for (const { sid } of cluster.servers) if (sid !== leader && check(cluster, sid)) confirmed++;

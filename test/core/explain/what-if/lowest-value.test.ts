@@ -1,6 +1,6 @@
 /** Tests that the fast search for the lowest winning zxid or epoch agrees with trying the values one by one. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, vi } from "vitest";
 import { findLowestZxid } from "../../../../src/core/explain/what-if/lowest-value.ts";
 import { findSmallestChange, isEndlessChase } from "../../../../src/core/explain/what-if/why-not.ts";
@@ -17,8 +17,8 @@ import { makeRerunnable, run, scenario } from "./run.ts";
 const half = fc.oneof(fc.nat(5), fc.integer({ min: 0, max: maxEpoch }), fc.constant(maxEpoch));
 const anyZxid = fc.tuple(half, half).map(([epoch, counter]) => makeZxid(epoch, counter));
 
-slowTest("the search finds any threshold, and asks only about values that are still open", property, () => {
-  fc.assert(
+slowTest("the search finds any threshold, and asks only about values that are still open", property, async () => {
+  await fc.assert(
     fc.property(fc.uniqueArray(anyZxid, { minLength: 2, maxLength: 3 }), (zxids) => {
       const [losing = 0n, threshold = 0n, winning = threshold] = zxids.sort((a, b) => Number(a - b));
       const found = findLowestZxid(losing, winning, (zxid) => {
@@ -87,7 +87,7 @@ function expectNoLowerValueWins(cluster: Cluster, sid: number): number {
 slowTest("no lower zxid or epoch than the reported one makes the server win", property, async () => {
   let tried = 0;
   await fc.assert(
-    fc.asyncProperty(failovers, async (description) => {
+    fc.property(failovers, async (description) => {
       const cluster = await readCluster(description);
       const { leader } = simulate(cluster);
       for (const { sid } of cluster.servers) if (sid !== leader) tried += expectNoLowerValueWins(cluster, sid);

@@ -1,5 +1,5 @@
 /** Tests that `--what-if` and `--why-not` say which writes a change costs, and that `--why-not` avoids that cost. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { WhatIfData, WhyNotData } from "../../../../src/core/explain/what-if/results.ts";
 import type { LostWriteCounts } from "../../../../src/core/messages/election-table.en.ts";
@@ -76,7 +76,7 @@ const staleRuns = fc.constantFrom(3, 5).chain((servers) =>
 
 slowTest("the price of a change is what the changed scenario loses when it runs alone", property, async () => {
   await fc.assert(
-    fc.asyncProperty(staleRuns, async ({ servers, order: [leader, sid], earlier, writes }) => {
+    fc.property(staleRuns, async ({ servers, order: [leader, sid], earlier, writes }) => {
       const steps = `--fail ${sid} --write ${writes} --fail ${leader}`;
       const flags = `--servers ${servers} --leader ${leader}${earlier} ${steps} --restart ${sid}`;
       const { smallest } = (await explainAsJson(`${flags} --why-not ${sid}`)).whyNot;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readDescription } from "../../../../src/core/importers/read-scenario-text.ts";
 import { run } from "../../../cli/fake-io.ts";
@@ -198,7 +198,7 @@ slowTest("any table, in any column order and layout, gives the same cluster as Y
   const servers = fc.uniqueArray(server, { minLength: 2, maxLength: 5, selector: ({ sid }) => sid });
   const columns = fc.shuffledSubarray(["sid", "zxid", "epoch", "role"] as const, { minLength: 4 });
   await fc.assert(
-    fc.asyncProperty(servers, columns, fc.constantFrom(...layouts), async (list, names, layout) => {
+    fc.property(servers, columns, fc.constantFrom(...layouts), async (list, names, layout) => {
       const all = list.map((one, at) => ({ ...one, role: at === 0 ? "participant" : one.role }));
       const text = layout([names, ...all.map((one) => names.map((name) => one[name]))]);
       const lines = all.map(({ sid, zxid, epoch, role }) => {

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { sample, sampleEach, slowTest } from "../../../support/tiers.ts";
@@ -185,7 +185,7 @@ slowTest("no notes make a valid scenario invalid", async () => {
   ];
   const note = fc.constantFrom(...words);
   await fc.assert(
-    fc.asyncProperty(fc.tuple(note, note, note), fc.constantFrom(...flagLists), async (notes, flags) => {
+    fc.property(fc.tuple(note, note, note), fc.constantFrom(...flagLists), async (notes, flags) => {
       const argv = ["simulate", "-", ...(flags ? flags.split(" ") : [])];
       // With equal zxids, any server can be the leader that a note names.
       const { code, err } = await run(argv, { stdin: table("notes", ...notes).replace("3,9", "3,8") });

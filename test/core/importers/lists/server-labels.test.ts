@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { sampleEach, sampleRuns, slowTest } from "../../../support/tiers.ts";
@@ -197,7 +197,7 @@ slowTest("text that is added to any cell is obeyed, quoted or refused, and loses
   const separators = fc.constantFrom(",", "\t", " | ", ";");
   const edits = fc.record({ column: fc.nat(), sid: fc.integer({ min: 1, max: 3 }), word: words, form: forms });
 
-  const law = fc.asyncProperty(tables, edits, separators, fc.boolean(), async (table, edit, separator, isTurned) => {
+  const law = fc.property(tables, edits, separators, fc.boolean(), async (table, edit, separator, isTurned) => {
     const columns = table.map((column) => [...column]);
     const edited = columns[edit.column % columns.length] ?? [];
     const cell = edit.form

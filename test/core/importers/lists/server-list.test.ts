@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { readServerList } from "../../../../src/core/importers/lists/server-list.ts";
 import { run } from "../../../cli/fake-io.ts";
@@ -95,7 +95,7 @@ test("any servers with any separator keep their sids and zxids", async () => {
     (sid: number, zxid: bigint) => `节点${sid}（${sid}，${zxid}）`,
   );
   await fc.assert(
-    fc.asyncProperty(servers, form, fc.constantFrom(", ", "\n", "、", "; ", " and "), async (list, written, sign) => {
+    fc.property(servers, form, fc.constantFrom(", ", "\n", "、", "; ", " and "), async (list, written, sign) => {
       const { servers: found } = await read(list.map(({ sid, zxid }) => written(sid, zxid)).join(sign), "-");
       expect(found.map(({ sid, zxid }) => ({ sid, zxid }))).toEqual(list.sort((a, b) => a.sid - b.sid));
     }),

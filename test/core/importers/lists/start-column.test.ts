@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { formatSteps, load } from "../../scenario/helpers.ts";
 import { simulate } from "./simulate-table.ts";
@@ -10,7 +10,7 @@ test("a column of start order gives the same run as --start", async () => {
   const sids = [1, 2, 3, 4, 5];
   const orders = fc.shuffledSubarray(sids, { minLength: sids.length });
   const laterFlags = fc.constantFrom("", "--fail 2", "--fail leader", "--then --pause 1", "--write 1");
-  const property = fc.asyncProperty(orders, laterFlags, async (order, flags) => {
+  const property = fc.property(orders, laterFlags, async (order, flags) => {
     const places = sids.map((sid) => order.indexOf(sid) + 1);
     const fromColumn = await load(table("start order", ...places), flags);
     const fromFlag = await load("", `--servers 5 --start ${order} ${flags}`.trim());

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { problemsOf } from "../../scenario/helpers.ts";
 import { simulate } from "./simulate-table.ts";
@@ -26,7 +26,7 @@ test("no word under a known heading lets the server that it sets apart win", asy
   );
   const words = fc.stringMatching(/^[qxz][a-z]{3,6}$/);
   const layouts = fc.constantFrom(table, transposed, json);
-  const property = fc.asyncProperty(headings, words, layouts, async ([heading, ordinary], word, layout) => {
+  const property = fc.property(headings, words, layouts, async ([heading, ordinary], word, layout) => {
     const { leader, note } = await simulate(layout(heading, [ordinary, ordinary, word]));
     expect(leader).toBe("refused");
     expect(note).toContain(heading);

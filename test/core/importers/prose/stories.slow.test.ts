@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster } from "../../../../src/core/scenario/model/cluster.ts";
 import { InputError, readScenario } from "../../../../src/index.ts";
@@ -33,7 +33,7 @@ function factsOfRun({ servers, leader, steps }: Cluster, story: Story): string[]
 }
 
 test("a story runs as it is told, or is refused", async () => {
-  const sample = fc.sample(stories(false), { ...seededBy("stories"), ...sampleRuns(1000) });
+  const sample = await fc.sample(stories(false), { ...seededBy("stories"), ...sampleRuns(1000) });
   let runCount = 0;
   for (const story of sample) {
     const result = await read(story.text);
@@ -45,6 +45,6 @@ test("a story runs as it is told, or is refused", async () => {
 });
 
 test("a story with an unclear clause is refused", async () => {
-  for (const story of fc.sample(stories(true), { ...seededBy("unclear stories"), ...sampleRuns(500) }))
+  for (const story of await fc.sample(stories(true), { ...seededBy("unclear stories"), ...sampleRuns(500) }))
     expect(await read(story.text), story.text).toBeInstanceOf(InputError);
 });

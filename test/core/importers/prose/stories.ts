@@ -5,7 +5,7 @@
  *   "S2 leads"                     leader 2
  *   "stop S1"                      step 1: fail 1
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export interface Story {
   readonly text: string;

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { stringify } from "yaml";
 import { serializeCluster, serializeStep } from "../../../../src/core/scenario/normalize/to-json.ts";
@@ -8,7 +8,7 @@ import { read } from "../helpers.ts";
 
 slowTest("a serialized cluster reads back unchanged, as JSON and as YAML", async () => {
   await fc.assert(
-    fc.asyncProperty(cluster, async (original) => {
+    fc.property(cluster, async (original) => {
       const description = serializeCluster(original);
       const fromJson = await read(JSON.stringify(description), "described.json");
       // Reading adds an empty `assumed` where a stated epoch matters. The generated clusters lack it.

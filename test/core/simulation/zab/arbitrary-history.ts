@@ -7,7 +7,7 @@
  * has it. A leader begins with a snapshot, a server can take one at any other time, and a server that joins later gets
  * one.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { Server } from "../../../../src/core/scenario/model/cluster.ts";
 import { verifierOf } from "../arbitrary.ts";
 import { ascending } from "./initial-state.ts";

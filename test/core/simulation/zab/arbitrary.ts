@@ -1,5 +1,5 @@
 /** Generates clusters with a random history, and scenario steps that interrupt whatever is in progress. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   type Action,
   type Cluster,

@@ -1,5 +1,5 @@
 /** Tests the properties of Zab that hold in every simulation, whatever fails. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import type { Cluster, Step } from "../../../../src/core/scenario/model/cluster.ts";
 import { simulate } from "../../../../src/core/simulation/simulate.ts";
@@ -14,8 +14,8 @@ import { ZabCheck } from "./check.ts";
 slowTest(
   "no committed transaction is lost, and every server gets its data as a real ZooKeeper server would",
   property,
-  () => {
-    fc.assert(
+  async () => {
+    await fc.assert(
       fc.property(zabRun, ({ cluster, committed }) => {
         const check = new ZabCheck(traceHeader(cluster), { committed });
         expect(() => check.finish(simulate(cluster, (event) => check.add(event)))).not.toThrow();
@@ -25,8 +25,8 @@ slowTest(
   },
 );
 
-test("after the last fault, a write is committed and reaches every server", property, () => {
-  fc.assert(
+test("after the last fault, a write is committed and reaches every server", property, async () => {
+  await fc.assert(
     fc.property(zabRun, (run) => {
       const cluster = addRecoverySteps(run);
       let last: CommitEvent | undefined;

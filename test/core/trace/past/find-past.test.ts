@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
@@ -129,7 +129,7 @@ const stories = fc.record({
 
 test("the zxids and epochs that steps reach delete the same writes as the steps", property, async () => {
   const all = [1, 2, 3, 4, 5];
-  const law = fc.asyncProperty(stories, async ({ committed, uncommitted, reach, crashing, missing, later }) => {
+  const law = fc.property(stories, async ({ committed, uncommitted, reach, crashing, missing, later }) => {
     // Leader S5 crashes during a write. A new epoch begins, and some of its followers miss its writes.
     const steps: object[] = [
       { start: all },

@@ -1,5 +1,5 @@
 /** Runs short stories from random zxids and epochs, and checks on their events what Zab guarantees. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
@@ -103,7 +103,7 @@ const stories = fc.constantFrom(
 
 test("a story follows the laws of Zab, or is refused with values on which it does", property, async () => {
   const outcomes = new Set<string>();
-  const law = fc.asyncProperty(starts, stories, async ({ zxids, leader, late }, story) => {
+  const law = fc.property(starts, stories, async ({ zxids, leader, late }, story) => {
     const others = zxids.map((_, index) => index + 1).filter((sid) => sid !== late);
     const beginning = leader ? `--leader ${leader}` : `--start ${others.join("+")}`;
     const steps = `${beginning} ${story.replace("LATE", String(late))}`;
@@ -115,13 +115,13 @@ test("a story follows the laws of Zab, or is refused with values on which it doe
     if (!trace) return expect.fail(`${typed.err}${err}`);
     expectLawsOfZab(trace.servers, trace.events);
   });
-  await fc.assert(law, { ...sampleRuns(400), unbiased: true });
+  await fc.assert(law, { ...sampleRuns(400), plugins: [fc.unbiased()] });
   expect([...outcomes].sort()).toEqual(["refused", "runs"]);
 });
 
 test("a question that asks only who wins runs on any values, and the three rules answer it", property, async () => {
   const epochLists = fc.array(fc.integer({ min: 3, max: 5 }), { minLength: 5, maxLength: 5 });
-  const law = fc.asyncProperty(starts, epochLists, async ({ zxids, leader }, epochs) => {
+  const law = fc.property(starts, epochLists, async ({ zxids, leader }, epochs) => {
     const failure = leader ? ` --leader ${leader} --fail ${leader}` : "";
     const { trace, err } = await simulate(`--zxid ${zxids} --epoch ${epochs.slice(0, zxids.length)}${failure}`);
     if (!trace) return expect.fail(err);

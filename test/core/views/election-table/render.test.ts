@@ -2,7 +2,7 @@
  * Tests the layout and the sentences of the election table. `referee/election-table.test.ts` checks its cells and counts against
  * the trace.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { messages } from "../../../../src/core/messages/election-table.en.ts";
 import { symbolsFor } from "../../../../src/core/render/style.ts";
@@ -34,7 +34,7 @@ function toTrace(lines: readonly TraceLine[]): Trace {
   };
 }
 
-slowTest("a single step is described as if the scenario ended with it", property, () => {
+slowTest("a single step is described as if the scenario ended with it", property, async () => {
   const toldOf = (cluster: Cluster, step: number) => {
     const reported = { messages, signs: symbolsFor(false), title: "The whole story", step };
     return renderElectionTable(new TraceView(toTrace(linesOf(cluster))), reported).filter(
@@ -42,7 +42,7 @@ slowTest("a single step is described as if the scenario ended with it", property
     );
   };
   let compared = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(runOf(), ({ cluster }) => {
       const { expect: _, ...others } = cluster;
       // Remove the steps' time limits, because a step that is cut short may leave open who leads.

@@ -1,5 +1,5 @@
 /** Random runs of a few steps, as a student would type them. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { run } from "../../../cli/fake-io.ts";
 
 export interface Story {

@@ -1,5 +1,5 @@
 /** The present tense is only for the end of the run that happened, and each "would" comes true when it is run. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { argumentsOf, run } from "../../../cli/fake-io.ts";
 import { property } from "../../../support/property-runs.ts";
@@ -116,7 +116,7 @@ slowTest(
     let claims = 0;
     let hypotheses = 0;
     await fc.assert(
-      fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
+      fc.property(seeds, fc.nat(11), async (seed, pick) => {
         const { flags, sids } = await tellStory(seed);
         const ending = await endingOf(flags);
         const losers = sids.filter((sid) => sid !== ending.leader);
@@ -171,7 +171,7 @@ async function printProse(flags: readonly string[], language: string): Promise<s
 slowTest("notes, slides and explanations tell only the end of the run in the present tense", property, async () => {
   let claims = 0;
   await fc.assert(
-    fc.asyncProperty(seeds, async (seed) => {
+    fc.property(seeds, async (seed) => {
       const { flags } = await tellStory(seed);
       const ending = await endingOf(flags);
       for (const language of languages) {
@@ -244,7 +244,7 @@ slowTest(
   async () => {
     let compared = 0;
     await fc.assert(
-      fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
+      fc.property(seeds, fc.nat(11), async (seed, pick) => {
         const { flags, sids } = await tellStory({ ...seed, isCold: false });
         const sid = String(sids[1 + (pick % (sids.length - 1))]);
         const { setup, steps } = splitFlags(flags);
@@ -270,7 +270,7 @@ slowTest(
 
 slowTest("the answers of --what-if N.up and N.zxid come true", property, async () => {
   await fc.assert(
-    fc.asyncProperty(seeds, fc.nat(11), async (seed, pick) => {
+    fc.property(seeds, fc.nat(11), async (seed, pick) => {
       const { flags, sids } = await tellStory({ ...seed, isCold: false, zxids: seed.zxids ?? [9, 9, 9, 9, 9] });
       const sid = sids[pick % sids.length] ?? 0;
       const { setup, steps } = splitFlags(flags);

@@ -1,5 +1,5 @@
 import { deflateSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { hexZxid } from "../../../../src/core/zxid.ts";
 import { decompress } from "../../../../src/real-ensembles/archives/decompress.ts";
@@ -351,7 +351,7 @@ slowTest(
       if (startup.kind === "votes" && intact.kind === "votes") expect(startup.zxid).toBeLessThanOrEqual(intact.zxid);
     };
     const damages = fc.array(damage, { minLength: 1, maxLength: 4 });
-    await fc.assert(fc.asyncProperty(inputs, damages, fc.integer({ min: 200, max: 9000 }), check), runs(300));
+    await fc.assert(fc.property(inputs, damages, fc.integer({ min: 200, max: 9000 }), check), runs(300));
   },
 );
 

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join, relative } from "node:path";
 import { gunzipSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { diagnose } from "../../../../src/library/logs.ts";
 import type { Diagnosis } from "../../../../src/real-ensembles/diagnose/model/diagnosis.ts";
@@ -59,7 +59,7 @@ describe("the input justifies every step that removes data", () => {
       { weight: 4, arbitrary: ensemble.map((servers) => logs(...servers)) },
       fc.array(fc.integer({ min: 24, max: 26 }), { minLength: 2, maxLength: 3 }).map((nodes) => counts(...nodes)),
     );
-    const property = fc.asyncProperty(inputs, fc.constantFrom([], [1, 2, 3], [1, 2, 3, 4]), async (input, ids) => {
+    const property = fc.property(inputs, fc.constantFrom([], [1, 2, 3], [1, 2, 3, 4]), async (input, ids) => {
       fc.pre(Object.keys(input).length > 0);
       const files = ids.length === 0 ? input : withConfig(input, ids);
       expect(judge(await diagnoseFiles(files), files)).toEqual([]);
@@ -80,7 +80,7 @@ describe("the input justifies every step that removes data", () => {
       "emptied",
     );
     const ensemble = (size: number) => fc.array(fc.tuple(writes, fault), { minLength: size, maxLength: size });
-    const property = fc.asyncProperty(fc.oneof(ensemble(3), ensemble(3), ensemble(5)), async (servers) => {
+    const property = fc.property(fc.oneof(ensemble(3), ensemble(3), ensemble(5)), async (servers) => {
       const files = disks(...servers);
       expect(judge(await diagnoseFiles(files), files)).toEqual([]);
     });
@@ -92,7 +92,7 @@ describe("the input justifies every step that removes data", () => {
       fc.constantFrom(5, 9),
       fc.constantFrom<Fate>("emptied", "down", "gets-snapshot", "truncates"),
     );
-    const property = fc.asyncProperty(fc.array(other, { minLength: 1, maxLength: 2 }), async (others) => {
+    const property = fc.property(fc.array(other, { minLength: 1, maxLength: 2 }), async (others) => {
       const files = lossLogs(...others, ...Array(others.length + 1).fill(emptied));
       expect(judge(await diagnoseFiles(files), files)).toEqual([]);
     });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import type { Finding } from "../../../../src/real-ensembles/diagnose/model/finding.ts";
 import { describeFinding } from "../../../../src/real-ensembles/diagnose/report/describe-finding.ts";
@@ -355,7 +355,7 @@ describe("for any history of whole, behind, emptied and damaged disks", () => {
 
   slowTest("no advice replaces the last holder of a write that a quorum had logged", async () => {
     const seen = new Set<string>();
-    const property = fc.asyncProperty(fc.oneof(history(3), history(3), history(5)), async (played) => {
+    const property = fc.property(fc.oneof(history(3), history(3), history(5)), async (played) => {
       const ensemble = play(played);
       const { findings } = await diagnoseFiles(ensemble.toFiles());
       const listCommitted = (sids: readonly number[]) =>

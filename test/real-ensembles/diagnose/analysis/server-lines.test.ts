@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { sampleRuns } from "../../../support/tiers.ts";
@@ -54,7 +54,7 @@ const setups = fc
   .filter(({ form, link }) => form !== "deployments" || !["address", "host port"].includes(link));
 
 test("a healthy setup exits with 0, and none with one broken link does", async () => {
-  const property = fc.asyncProperty(setups, async ({ form, image, size, link, victim, prefersAddresses }) => {
+  const property = fc.property(setups, async ({ form, image, size, link, victim, prefersAddresses }) => {
     const needsNames = link === "name" || form === "deployments";
     const members = healthyMembers(size, link === "address" || (prefersAddresses && !needsNames) ? "address" : "name");
     expect(await summarize(writers[form](image, members))).toBe("0");

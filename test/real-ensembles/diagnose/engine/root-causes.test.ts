@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { findRootCauses } from "../../../../src/real-ensembles/diagnose/engine/causes.ts";
 import { run } from "../../../cli/fake-io.ts";
@@ -21,7 +21,7 @@ test.each([
   expect(JSON.parse(out).findings.map(({ explained }: { explained?: true }) => explained)).toEqual([undefined, true]);
 });
 
-slowTest("the root causes of a graph are the first node of each component that nothing else leads to", () => {
+slowTest("the root causes of a graph are the first node of each component that nothing else leads to", async () => {
   const nodes = [4, 2, 6, 0, 5, 1, 3];
   const node = fc.constantFrom(...nodes);
   const property = fc.property(fc.array(fc.tuple(node, node), { maxLength: 14, size: "max" }), (edges) => {
@@ -34,10 +34,10 @@ slowTest("the root causes of a graph are the first node of each component that n
       edges.some(([from, to]) => to === one && from !== one && candidates.includes(from));
     expect(findRootCauses(nodes, followsFrom, (a, b) => a - b)).toEqual(new Set(expected));
   });
-  fc.assert(property, { numRuns: 1000 });
+  await fc.assert(property, { numRuns: 1000 });
 });
 
-slowTest("every mixture of findings that contains an error reports a problem", () => {
+slowTest("every mixture of findings that contains an error reports a problem", async () => {
   const errors = samples.filter(({ severity }) => severity === "error");
-  expect(() => checkProblemIsReported(errors, samples, 10_000)).not.toThrow();
+  await expect(checkProblemIsReported(errors, samples, 10_000)).resolves.toBeUndefined();
 });

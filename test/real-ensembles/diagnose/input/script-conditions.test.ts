@@ -1,5 +1,5 @@
 import { execFileSync } from "node:child_process";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { sampleEach, sampleRuns } from "../../../support/tiers.ts";
@@ -109,7 +109,7 @@ test("a script gets no all-clear if bash starts a faulty ensemble, and no error 
     expect([isFaultyInBash(script) ? 1 : 0, 2, 4]).toContain(code);
   };
   const examples: [string][] = [[`${list}\n${startAll([1, 2, 3])}`], [`${list}\n${startAll([1, 2, 2])}`]];
-  await fc.assert(fc.asyncProperty(scripts, check), { ...sampleRuns(800), examples });
+  await fc.assert(fc.property(scripts, check), { ...sampleRuns(800), examples });
   expect([...codes]).toEqual(expect.arrayContaining([0, 1, 4]));
 });
 

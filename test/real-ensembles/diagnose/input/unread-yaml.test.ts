@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { parseAllDocuments, stringify } from "yaml";
 import { maxConfigLength } from "../../../../src/real-ensembles/diagnose/input/peek.ts";
@@ -62,7 +62,7 @@ slowTest("a syntax error in one line never makes a faulty setup pass", property,
     text.split("\n").flatMap((line, index, lines) => typos.map((typo) => lines.with(index, typo(line)).join("\n"))),
   );
   const isInvalid = (text: string) => parseAllDocuments(text).some(({ errors }) => errors.length > 0);
-  const law = fc.asyncProperty(
+  const law = fc.property(
     fc.noBias(fc.constantFrom(...brokenTexts)).filter(isInvalid),
     fc.nat(layouts.length - 1),
     async (text, layout) => {

@@ -1,7 +1,7 @@
 /** Tests excerpts of real logs: the last lines, one server's log, only warnings, or lines that match a pattern. */
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../cli/fake-io.ts";
 import { property, seededBy } from "../../../support/property-runs.ts";
@@ -80,7 +80,7 @@ test.for(sample([...healthyRecordings, ...moreHealthyRecordings], 4))(
   "no excerpt from the healthy ensemble %s causes a false alarm",
   property,
   async (name) => {
-    const cuts = fc.asyncProperty(arbitrarySelector, arbitraryLogIndex, async (change, only) => {
+    const cuts = fc.property(arbitrarySelector, arbitraryLogIndex, async (change, only) => {
       expect([0, 4]).toContain(await exitCodeOf(name, change, only));
     });
     await fc.assert(cuts, { ...sampleRuns(4), ...seededBy(name) });
@@ -91,7 +91,7 @@ test.for(sample(leaderlessRecordings))(
   "no excerpt from %s, which has no leader, is called healthy",
   property,
   async (name) => {
-    const cuts = fc.asyncProperty(arbitrarySelector, arbitraryLogIndex, async (change, only) => {
+    const cuts = fc.property(arbitrarySelector, arbitraryLogIndex, async (change, only) => {
       fc.pre(only === undefined || !killedLeaders.has(`${name} ${only}`));
       expect(await exitCodeOf(name, change, only)).not.toBe(0);
     });

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { runs } from "../../../support/property-runs.ts";
 import { type LogEntry, logOf } from "../support/log-builder.ts";
@@ -16,7 +16,7 @@ const failsToFollow = (leader: number, attempt: number): LogEntry[] => [
 
 test("the period covers every counted failure to follow, and the quote names the latest leader", async () => {
   const leadersInTurn = fc.array(fc.constantFrom(2, 3), { minLength: 2, maxLength: 5 });
-  const law = fc.asyncProperty(leadersInTurn, async (leaders) => {
+  const law = fc.property(leadersInTurn, async (leaders) => {
     const log = logOf(1, ...leaders.flatMap(failsToFollow), [leaders.length * 10, "LOOKING"]);
     const { findings } = await diagnoseTexts({ "zk1.log": log });
     expect(findings.find(({ kind }) => kind === "cannot-follow")).toMatchObject({

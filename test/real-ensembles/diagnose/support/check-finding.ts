@@ -1,6 +1,6 @@
 /** Checks that every finding must pass. `testRule` applies them to its invalid cases, and messages.test.ts to the samples. */
 
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect } from "vitest";
 import { languages } from "../../../../src/core/messages/languages.ts";
 import { separateCausesFromEffects } from "../../../../src/real-ensembles/diagnose/engine/causes.ts";
@@ -95,7 +95,7 @@ function checkSentences(text: string, isChinese: boolean): void {
 }
 
 /** Checks that linking causes never hides every problem, for mixtures of one of `errors` with some of `others`. */
-export function checkProblemIsReported(errors: readonly Finding[], others: readonly Finding[], numRuns: number): void {
+export async function checkProblemIsReported(errors: readonly Finding[], others: readonly Finding[], numRuns: number): Promise<void> {
   const some = fc.array(fc.constantFrom(...others), { minLength: 1, maxLength: 4 });
   const property = fc.property(fc.constantFrom(...errors), some, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
     const findings = [first, ...rest].map((one) => ({ ...one }));
@@ -106,5 +106,5 @@ export function checkProblemIsReported(errors: readonly Finding[], others: reado
     );
     return causes.some(({ severity }) => severity !== "note") && causes.length + explained.length === findings.length;
   });
-  fc.assert(property, { numRuns });
+  await fc.assert(property, { numRuns });
 }

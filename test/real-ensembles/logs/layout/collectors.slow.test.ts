@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
 import { dateOf, daysFromCivil } from "../../../../src/real-ensembles/logs/time/time-zone.ts";
@@ -255,8 +255,8 @@ test("a failure recognized by part of its text does not take the whole line as i
   ]);
 });
 
-test("formatting a date is the inverse of parsing it", () => {
-  fc.assert(
+test("formatting a date is the inverse of parsing it", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: -700_000, max: 2_900_000 }), (days) => {
       const [year, month, day] = dateOf(days).split("-").map(Number);
       expect(daysFromCivil(year as number, month as number, day as number)).toBe(days);

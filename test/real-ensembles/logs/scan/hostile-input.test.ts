@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/election-messages.ts";
 import { failurePatterns } from "../../../../src/real-ensembles/logs/patterns/failures.ts";
@@ -15,12 +15,12 @@ const notification =
   "message format version:0x2, n.config version:0x0";
 
 describe("keyword search", () => {
-  test("the search agrees with a naive one, whatever the sample", () => {
+  test("the search agrees with a naive one, whatever the sample", async () => {
     const textOf = (letters: readonly string[], minLength: number, maxLength: number) =>
       fc.array(fc.constantFrom(...letters), { minLength, maxLength }).map((all) => all.join(""));
     const words = fc.uniqueArray(textOf(["a", "b", "c"], 4, 7), { minLength: 1, maxLength: 4 });
     const text = textOf(["a", "b", "c", "\n"], 0, 90);
-    fc.assert(
+    await fc.assert(
       fc.property(words, text, text, (words, text, sample) => {
         const places = words.flatMap((word, number) =>
           [...text].flatMap((_, at) => (text.startsWith(word, at) ? [[at, number] as const] : [])),
@@ -146,7 +146,7 @@ describe("truncated lines", () => {
 
 describe("bytes that are not text", () => {
   slowTest("junk around lines does not hide them", async () => {
-    const junk = fc.sample(fc.uint8Array({ minLength: 0, maxLength: 3000 }), { numRuns: 200, seed: 4 });
+    const junk = await fc.sample(fc.uint8Array({ minLength: 0, maxLength: 3000 }), { numRuns: 200, seed: 4 });
     const log = junk.flatMap((bytes) => [Buffer.from("\n"), Buffer.from(looking), bytes]);
     const { records } = await read(Buffer.concat(log));
     expect(records).toHaveLength(junk.length);
@@ -162,7 +162,7 @@ describe("bytes that are not text", () => {
       ),
     );
     await fc.assert(
-      fc.asyncProperty(pieces, async (all) => {
+      fc.property(pieces, async (all) => {
         const { records } = await read(Buffer.concat(all));
         for (const { line, sid } of records) expect(line > 0 && sid >= 0).toBe(true);
       }),

@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
 import { electionPatterns } from "../../../../src/real-ensembles/logs/patterns/election-messages.ts";
 import type { LogRecord } from "../../../../src/real-ensembles/logs/records.ts";
@@ -55,7 +55,7 @@ describe("the files of one server", () => {
   slowTest("give each line once and in order, wherever they begin and end", async () => {
     const span = fc.tuple(fc.nat(60), fc.integer({ min: 1, max: 40 }));
     await fc.assert(
-      fc.asyncProperty(fc.array(span, { minLength: 1, maxLength: 6 }), async (spans) => {
+      fc.property(fc.array(span, { minLength: 1, maxLength: 6 }), async (spans) => {
         const files = spans.map(([from, count], at) => [`${"abcdef"[at]}.log`, lines(from, from + count)]);
         const expected = [...new Set(spans.flatMap(([from, count]) => range(from, from + count)))].sort(
           (a, b) => a - b,

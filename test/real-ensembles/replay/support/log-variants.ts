@@ -1,5 +1,5 @@
 /** Generates damaged variants of recorded logs: missing lines or files, truncation, clock skew and concatenation. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { seedOf } from "../../../support/property-runs.ts";
 import { type Logs, logsOf, recordings } from "./recordings.ts";
 

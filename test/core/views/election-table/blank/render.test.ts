@@ -1,4 +1,4 @@
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
 import { property } from "../../../../support/property-runs.ts";
@@ -49,7 +49,7 @@ function listFirstVotes(task: readonly PrintedRow[], key: readonly PrintedRow[])
 test("a blank table has the steps and rounds of its key, its zxids, and no vote or result", property, async () => {
   const scenarios = fc.tuple(fc.constantFrom(randomScenario, randomWriteScenario), fc.nat());
   await fc.assert(
-    fc.asyncProperty(scenarios, fc.boolean(), async ([create, seed], isFull) => {
+    fc.property(scenarios, fc.boolean(), async ([create, seed], isFull) => {
       const args = ["simulate", "-", "--format", "markdown", ...(isFull ? ["--full"] : [])];
       const stdin = JSON.stringify(create(seed));
       const key = await run(args, { stdin });

@@ -1,5 +1,5 @@
 /** Tests that a note stands in the step where it becomes true. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
 import { sampleEach, sampleRuns } from "../../../../support/tiers.ts";
@@ -52,7 +52,7 @@ test("later steps neither move nor remove a note on servers that stay LOOKING", 
     const stuck = /(?:S\d(?:, | and )?)+(?= stay(?:s|ed)? LOOKING)/g;
     return byStep.flatMap((notes) => notes.match(stuck)?.map((sids) => notes.slice(0, 7) + sids) ?? []);
   };
-  const property = fc.asyncProperty(steps, async (flags) => {
+  const property = fc.property(steps, async (flags) => {
     const notes = await notesOf(flags);
     expect(notes[0]).toBe("Step 1 S3 and S5");
     expect((await notesOf([...flags, "--heal"])).slice(0, notes.length)).toEqual(notes);

@@ -58,7 +58,7 @@ test.each<[string, string, object, string]>([
 ])("a step that %s is folded into one row with its result", (_, script, results, kinds) => {
   const view = traceOf(`${script}; ${reelects}`, led);
   const [folded] = fitRows(findRowsOfAllSteps(view), 4 + kinds.split(" ").length, view).shownSteps;
-  const { kind, number, action, leader, ...merged } = folded?.rows.at(-1)?.cause as Record<string, unknown>;
+  const { kind, number, action, leader, ...merged } = (folded?.rows.at(-1)?.cause ?? {}) as Record<string, unknown>;
   expect(kindsOf(folded?.rows ?? [])).toBe(`first ${kinds}`);
   expect(merged).toEqual({ joins: [], ...results });
 });
