@@ -255,15 +255,15 @@ describe("the cautions about continuing a trace", () => {
     expect(leaderIn(await continueTrace(scenario, `compare - ${rest}`))).toBe(1);
   });
 
-  test.each([
-    "simulate",
-    "compare",
-  ])("%s continues the example after an empty pipe, unless given -", async (command) => {
-    const steps = ["--then", "--start", "3"];
-    const unnamed = await run([command, ...steps], { stdin: "" });
-    expect(unnamed).toMatchObject({ code: 0, err: expect.stringContaining("built-in example five-server-restart") });
-    expect((await run([command, "-", ...steps], { stdin: "" })).code).toBe(2);
-  });
+  test.each(["simulate", "compare"])(
+    "%s continues the example after an empty pipe, unless given -",
+    async (command) => {
+      const steps = ["--then", "--start", "3"];
+      const unnamed = await run([command, ...steps], { stdin: "" });
+      expect(unnamed).toMatchObject({ code: 0, err: expect.stringContaining("built-in example five-server-restart") });
+      expect((await run([command, "-", ...steps], { stdin: "" })).code).toBe(2);
+    },
+  );
 });
 
 test("docs/input-formats.md lists only names that the program reads", () => {

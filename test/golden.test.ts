@@ -201,14 +201,15 @@ const bundleCommands = [
   ["learn", "12", "--lang", "zh-CN"],
 ];
 
-test.each(
-  sample(bundleCommands, 2).map((args) => [args.join(" "), args] as const),
-)("%s: the built program prints the same output as the source code", async (_, args) => {
-  const options = { encoding: "utf8", env: { ...process.env, LC_ALL: "C" }, stdio: "pipe" } as const;
-  expect(execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), ...args], options)).toBe(
-    await runAndGetOutput(args, `node ${join("bin", "zk-elect.cjs")}`),
-  );
-});
+test.each(sample(bundleCommands, 2).map((args) => [args.join(" "), args] as const))(
+  "%s: the built program prints the same output as the source code",
+  async (_, args) => {
+    const options = { encoding: "utf8", env: { ...process.env, LC_ALL: "C" }, stdio: "pipe" } as const;
+    expect(execFileSync(process.execPath, [join(root, "bin/zk-elect.cjs"), ...args], options)).toBe(
+      await runAndGetOutput(args, `node ${join("bin", "zk-elect.cjs")}`),
+    );
+  },
+);
 
 test("every golden file belongs to a test", () => {
   const expected = [

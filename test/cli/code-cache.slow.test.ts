@@ -198,17 +198,17 @@ test("a full disk does not change the output, and leaves no partial code cache",
   expect(readdirSync(join(folder, "dist/cli"))).toEqual(before);
 });
 
-test.each([
-  "simulate",
-  "explain",
-])("%s of a built-in scenario loads only its own bundles and its language", (command) => {
-  const outputs = () => ["en", "zh"].map((language) => run([command, "five-server-restart", "--lang", language]));
-  const before = outputs();
-  const cli = join(folder, "dist/cli");
-  const needed = new RegExp(`^(?:quick|zh-CN|${command})\\b`);
-  for (const name of readdirSync(cli)) if (!needed.test(name)) rmSync(join(cli, name));
-  expect(outputs()).toEqual(before);
-});
+test.each(["simulate", "explain"])(
+  "%s of a built-in scenario loads only its own bundles and its language",
+  (command) => {
+    const outputs = () => ["en", "zh"].map((language) => run([command, "five-server-restart", "--lang", language]));
+    const before = outputs();
+    const cli = join(folder, "dist/cli");
+    const needed = new RegExp(`^(?:quick|zh-CN|${command})\\b`);
+    for (const name of readdirSync(cli)) if (!needed.test(name)) rmSync(join(cli, name));
+    expect(outputs()).toEqual(before);
+  },
+);
 
 test("an input error that another bundle throws is reported as bad input", () => {
   writeFileSync(join(folder, "broken.json"), '{"servers": }');

@@ -69,16 +69,19 @@ const scenarios = {
   "exercise.txt": "Five servers, S3 leads. S3 crashes. Who leads?",
 };
 
-test.each(
-  Object.entries(scenarios),
-)("simulate, explain and compare give the same results for %s", async (name, text) => {
-  const files = { [name]: text };
-  const cluster = await zk.readScenario(text, name);
-  expect(zk.traceText(await zk.run(cluster))).toBe(await runCommand(files, "simulate", "--json"));
-  expect(await zk.table(cluster)).toBe(await runCommand(files, "simulate"));
-  expect(await zk.explain(cluster, { language: "zh-CN" })).toBe(await runCommand(files, "explain", "--lang", "zh-CN"));
-  expect(await zk.compare(cluster, { format: "csv" })).toBe(await runCommand(files, "compare", "--format", "csv"));
-});
+test.each(Object.entries(scenarios))(
+  "simulate, explain and compare give the same results for %s",
+  async (name, text) => {
+    const files = { [name]: text };
+    const cluster = await zk.readScenario(text, name);
+    expect(zk.traceText(await zk.run(cluster))).toBe(await runCommand(files, "simulate", "--json"));
+    expect(await zk.table(cluster)).toBe(await runCommand(files, "simulate"));
+    expect(await zk.explain(cluster, { language: "zh-CN" })).toBe(
+      await runCommand(files, "explain", "--lang", "zh-CN"),
+    );
+    expect(await zk.compare(cluster, { format: "csv" })).toBe(await runCommand(files, "compare", "--format", "csv"));
+  },
+);
 
 test("a protocol and its settings change a scenario in the same way", async () => {
   const text = scenarios["cluster.json"];

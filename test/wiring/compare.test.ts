@@ -49,26 +49,29 @@ test.each([
   [true, [6, 7], [5, 6, 7], 6],
   [true, [5, 7], [5, 6, 7], 5],
   [false, [5], [5], undefined],
-])("--runs repeats only a random run (%s), and names the first of the seeds %j that lose writes", async (drawn, losing, tried, named) => {
-  const { protocols, cluster } = await load({ network: { seed: 5 } }, ["zookeeper"]);
-  const [zookeeper = expect.fail("no protocol")] = protocols;
-  const result = zookeeper.run(5);
-  const seeds: number[] = [];
-  const runWith: ComparedProtocol["run"] = (seed) => {
-    seeds.push(seed);
-    return {
-      ...result,
-      drawn,
-      refusedSteps: [2],
-      lostWrites: losing.includes(seed) ? { acknowledged: 1, possibly: 0 } : undefined,
+])(
+  "--runs repeats only a random run (%s), and names the first of the seeds %j that lose writes",
+  async (drawn, losing, tried, named) => {
+    const { protocols, cluster } = await load({ network: { seed: 5 } }, ["zookeeper"]);
+    const [zookeeper = expect.fail("no protocol")] = protocols;
+    const result = zookeeper.run(5);
+    const seeds: number[] = [];
+    const runWith: ComparedProtocol["run"] = (seed) => {
+      seeds.push(seed);
+      return {
+        ...result,
+        drawn,
+        refusedSteps: [2],
+        lostWrites: losing.includes(seed) ? { acknowledged: 1, possibly: 0 } : undefined,
+      };
     };
-  };
-  const { losses, refusals, ...comparison } = compareProtocols([{ ...zookeeper, run: runWith }], cluster, 3);
-  expect(seeds).toEqual(tried);
-  expect(comparison.seeds).toEqual([5, 7]);
-  expect(losses.map(({ seed }) => seed)).toEqual([named]);
-  expect(refusals).toEqual([{ protocols: ["zookeeper"], is: [2] }]);
-});
+    const { losses, refusals, ...comparison } = compareProtocols([{ ...zookeeper, run: runWith }], cluster, 3);
+    expect(seeds).toEqual(tried);
+    expect(comparison.seeds).toEqual([5, 7]);
+    expect(losses.map(({ seed }) => seed)).toEqual([named]);
+    expect(refusals).toEqual([{ protocols: ["zookeeper"], is: [2] }]);
+  },
+);
 
 test("people see a preset's name, and scripts its protocol unless two rows share that", async () => {
   const compare = async (names: string, format: string) =>

@@ -78,7 +78,7 @@ export async function* readFileRange(file: string, from: number, to: number): As
   const opened = await fs.promises.open(file);
   try {
     const buffer = Buffer.allocUnsafe(Math.min(rangeChunkBytes, to - from));
-    for (let at = from; at < to; ) {
+    for (let at = from; at < to;) {
       const { bytesRead } = await opened.read(buffer, 0, Math.min(buffer.length, to - at), at);
       if (bytesRead === 0) return;
       at += bytesRead;

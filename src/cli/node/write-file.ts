@@ -5,7 +5,7 @@ import { ClosedPipeError, type OutputFile } from "../../wiring/io.ts";
 /** Synchronous, so that the caller can catch errors such as a closed pipe or a full disk. */
 export function writeAll(fd: number, text: string): void {
   const bytes = Buffer.from(text);
-  for (let at = 0; at < bytes.length; ) {
+  for (let at = 0; at < bytes.length;) {
     try {
       at += fs.writeSync(fd, bytes, at);
     } catch (error) {
@@ -111,10 +111,10 @@ function copyIntoPlace(from: number, target: string, mode: number | undefined): 
 
 function copyAll(from: number, to: number): void {
   const buffer = Buffer.allocUnsafe(1 << 20);
-  for (let at = 0; ; ) {
+  for (let at = 0; ;) {
     const length = fs.readSync(from, buffer, 0, buffer.length, at);
     if (length === 0) return;
-    for (let done = 0; done < length; ) done += fs.writeSync(to, buffer, done, length - done);
+    for (let done = 0; done < length;) done += fs.writeSync(to, buffer, done, length - done);
     at += length;
   }
 }

@@ -8,7 +8,7 @@ export function joinList(items: readonly (string | number)[], lastSeparator: str
 export function formatServerRanges(sids: readonly number[], rangeSeparator: string): string[] {
   const sorted = [...new Set(sids)].sort((a, b) => a - b);
   const texts: string[] = [];
-  for (let at = 0; at < sorted.length; ) {
+  for (let at = 0; at < sorted.length;) {
     let last = at;
     while (sorted[last + 1] === (sorted[last] ?? 0) + 1) last++;
     if (last - at >= 3) texts.push(`S${sorted[at]}${rangeSeparator}S${sorted[last]}`);

@@ -15,8 +15,7 @@ export interface PartitionState {
 export type Selector = "offline" | "reassigned" | "preferred-replica" | "controlled-shutdown" | "no-op";
 
 export type Choice<Why extends string> =
-  | { readonly leader: number; readonly isr: readonly number[]; readonly unclean?: true }
-  | { readonly none: Why };
+  { readonly leader: number; readonly isr: readonly number[]; readonly unclean?: true } | { readonly none: Why };
 
 type Live = ReadonlySet<number>;
 

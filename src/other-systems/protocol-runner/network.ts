@@ -112,7 +112,7 @@ export function interleave<T>(queues: readonly (readonly T[])[], random: () => n
   }
   const firstStride = 1 << (31 - Math.clz32(count));
   const merged: T[] = [];
-  for (let left = count; left > 0; ) {
+  for (let left = count; left > 0;) {
     let skip = Math.floor(random() * left);
     let at = 0;
     for (let stride = firstStride; stride > 0; stride >>= 1) {

@@ -72,7 +72,7 @@ export class SequentialReader {
 
   /** A chunk is valid only until the next is requested. */
   async *next(count: number): AsyncGenerator<Uint8Array> {
-    for (let left = count; left > 0; ) {
+    for (let left = count; left > 0;) {
       if (this.#chunk.length === 0 && !(await this.#fill())) return;
       const part = this.#chunk.subarray(0, left);
       this.#chunk = this.#chunk.subarray(part.length);

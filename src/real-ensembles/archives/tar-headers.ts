@@ -137,7 +137,7 @@ const latin = new TextDecoder("latin1");
 /** As in `26 path=zk1/zookeeper.log`. The number is the line's length. */
 function parsePaxRecords(text: Uint8Array): ExtendedHeader {
   const extended: { -readonly [Key in keyof ExtendedHeader]: ExtendedHeader[Key] } = {};
-  for (let at = 0; at < text.length; ) {
+  for (let at = 0; at < text.length;) {
     const [all = "", digits, key] = /^(\d{1,7}) ([^=]+)=/.exec(latin.decode(text.subarray(at, at + 200))) ?? [];
     const length = Number(digits);
     if (!(length > all.length)) break;
@@ -157,7 +157,7 @@ function parsePaxRecords(text: Uint8Array): ExtendedHeader {
 /** The map has one number per line: the count of non-empty regions, then each one's offset and length. */
 async function skipSparseMap(bytes: SequentialReader): Promise<void> {
   let text = "";
-  for (let lines = 1; text.split("\n").length <= lines && text.length < maxHeaderBytes; ) {
+  for (let lines = 1; text.split("\n").length <= lines && text.length < maxHeaderBytes;) {
     const block = latin.decode(await bytes.take(blockBytes));
     if (block === "") return;
     text += block;

@@ -64,7 +64,7 @@ async function readCentralDirectory(raw: ByteSource, tail: Buffer, from: number,
 
 function parseCentralDirectory(list: Buffer, shift: number): ZipMember[] {
   const members: ZipMember[] = [];
-  for (let at = 0; at + 46 <= list.length && list.readUInt32LE(at) === signature.listed; ) {
+  for (let at = 0; at + 46 <= list.length && list.readUInt32LE(at) === signature.listed;) {
     const nameEnd = at + 46 + list.readUInt16LE(at + 28);
     const extraEnd = nameEnd + list.readUInt16LE(at + 30);
     const madeBy = list.readUInt8(at + 5);
@@ -91,7 +91,7 @@ type Sizes = Pick<ZipMember, "length" | "packed" | "at">;
 /** Reads Zip64 sizes and offsets, and the file name in UTF-8. */
 function parseExtraFields(extraFields: Buffer, headerSizes: Sizes): Partial<Sizes> & { name?: Buffer } {
   const found: { -readonly [Key in keyof Sizes]?: number } & { name?: Buffer } = {};
-  for (let at = 0; at + 4 <= extraFields.length; ) {
+  for (let at = 0; at + 4 <= extraFields.length;) {
     const field = extraFields.subarray(at + 4, at + 4 + extraFields.readUInt16LE(at + 2));
     const kind = extraFields.readUInt16LE(at);
     if (kind === 0x7075 && field.length > 5) found.name = field.subarray(5);
@@ -108,7 +108,7 @@ async function scanLocalHeaders(reader: BufferedReader, end: number): Promise<Zi
   const members: ZipMember[] = [];
   // `zip -s` writes a 4-byte marker before the first file.
   const first = (await signatureAt(reader, 0)) === signature.member ? 0 : 4;
-  for (let at = first; (await signatureAt(reader, at)) === signature.member && at + 30 <= end; ) {
+  for (let at = first; (await signatureAt(reader, at)) === signature.member && at + 30 <= end;) {
     const header = await reader.part(at, at + 30);
     const flags = header.readUInt16LE(6);
     const method = header.readUInt16LE(8);
@@ -141,7 +141,7 @@ async function findDataDescriptor(
   start: number,
   end: number,
 ): Promise<Pick<Sizes, "length" | "packed">> {
-  for (let from = start; from + 4 <= end; ) {
+  for (let from = start; from + 4 <= end;) {
     const bytes = await reader.readAtLeast(from, 4);
     for (let at = bytes.indexOf("PK"); at >= 0 && at + 4 <= bytes.length; at = bytes.indexOf("PK", at + 1)) {
       const sizes = isHeader(bytes.readUInt32LE(at)) ? await sizesBefore(reader, start, from + at) : undefined;

@@ -16,7 +16,7 @@ export function shortenLongRuns(text: string): string {
 }
 
 function hasLongLine(text: string): boolean {
-  for (let start = 0; text.length - start > maxRun; ) {
+  for (let start = 0; text.length - start > maxRun;) {
     const end = text.lastIndexOf("\n", start + maxRun);
     if (end < start) return true;
     start = end + 1;

@@ -6,8 +6,7 @@ import type { RequestFailure } from "./network.ts";
  * connection and sent nothing. UNREACHABLE: no connection was made.
  */
 export type StatusState =
-  | ("LEADING" | "FOLLOWING" | "OBSERVING" | "STANDALONE" | "READ_ONLY")
-  | ("NOT_SERVING" | "NO_ANSWER" | "UNREACHABLE");
+  ("LEADING" | "FOLLOWING" | "OBSERVING" | "STANDALONE" | "READ_ONLY") | ("NOT_SERVING" | "NO_ANSWER" | "UNREACHABLE");
 
 /** The reason why a server's response could not be read. */
 export interface ResponseError {

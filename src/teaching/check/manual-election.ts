@@ -105,7 +105,7 @@ export class ManualElection {
   /** Lets time pass, without delivering a vote, until no other server is about to enter the election. */
   waitForAll(): void {
     const { clock, connections, nodes, elections } = this.ensemble;
-    for (let next = clock.now; next < Number.POSITIVE_INFINITY; ) {
+    for (let next = clock.now; next < Number.POSITIVE_INFINITY;) {
       this.#advanceTo(next);
       if (connections.nextArrival() <= clock.now) connections.deliver();
       connections.update();

@@ -25,8 +25,7 @@ export interface LessonRunner {
 type TableBlock = Extract<Block, { kind: "election-table" }>;
 
 export type ScreenFigure =
-  | { readonly kind: "run"; readonly scenario: LessonScenario; readonly table: TableBlock }
-  | TextFigure;
+  { readonly kind: "run"; readonly scenario: LessonScenario; readonly table: TableBlock } | TextFigure;
 
 export type LessonExercise = Exercise & ExerciseText;
 

@@ -176,14 +176,13 @@ describe("explain", () => {
     expect(out.replace(/\s+/g, " ")).not.toMatch(/No committed transaction is lost|are kept/);
   });
 
-  test.each([
-    "one-wiped",
-    "two-wiped",
-    "--zxid 1:15,0,1:7",
-  ])("a change of the members of %s does not deny a loss of earlier writes", async (input) => {
-    const text = await textOf(disks, `simulate ${input} --start 2+3 --members 1,3 --start 1 --write 1`);
-    expect(text).toMatch(/^S3 leads in the end\./);
-  });
+  test.each(["one-wiped", "two-wiped", "--zxid 1:15,0,1:7"])(
+    "a change of the members of %s does not deny a loss of earlier writes",
+    async (input) => {
+      const text = await textOf(disks, `simulate ${input} --start 2+3 --members 1,3 --start 1 --write 1`);
+      expect(text).toMatch(/^S3 leads in the end\./);
+    },
+  );
 
   test("a run on disks whose logs show every write gets no warning", async () => {
     expect((await runAt(disks, "-q simulate one-wiped")).err).toBe("");
@@ -237,19 +236,19 @@ describe("explain", () => {
     );
   });
 
-  test.each([
-    [["zk1", "zk2", "zk3"]],
-    [["zk2"]],
-  ])("without the logs of %s, no start order is called safe", async (names) => {
-    const folder = folderWith({ "leader-ahead": "leader-ahead" });
-    for (const name of names) rmSync(join(folder, "leader-ahead", name, "version-2/log.100000001"));
-    const text = await textOf(folder, "explain leader-ahead");
-    expect(text).toMatch(/^The disks do not show a safe start order, because no transaction log was found for S/);
-    expect(text).not.toContain("any order");
-    expect(await quorumsOf(folder, "leader-ahead")).toContainEqual(
-      expect.objectContaining({ servers: [1, 3], mayLackMore: true }),
-    );
-  });
+  test.each([[["zk1", "zk2", "zk3"]], [["zk2"]]])(
+    "without the logs of %s, no start order is called safe",
+    async (names) => {
+      const folder = folderWith({ "leader-ahead": "leader-ahead" });
+      for (const name of names) rmSync(join(folder, "leader-ahead", name, "version-2/log.100000001"));
+      const text = await textOf(folder, "explain leader-ahead");
+      expect(text).toMatch(/^The disks do not show a safe start order, because no transaction log was found for S/);
+      expect(text).not.toContain("any order");
+      expect(await quorumsOf(folder, "leader-ahead")).toContainEqual(
+        expect.objectContaining({ servers: [1, 3], mayLackMore: true }),
+      );
+    },
+  );
 
   test("advice from a part of the data says so", async () => {
     const folder = folderWith({ "one-wiped": "one-wiped" });
@@ -386,15 +385,15 @@ describe("explain", () => {
     expect(text).not.toContain("Start only");
   });
 
-  test.each([
-    "simulate",
-    "explain",
-  ])("%s does not say that a server with reused zxids got what it lacked", async (command) => {
-    const { out, err } = await runAt(disks, `-q ${command} reused-zxids --start 2+3,1`);
-    expect(out).not.toContain("lacked");
-    expect(err).toContain("can keep different data after they join");
-    expect(await textOf(disks, `${command} one-wiped --start 1+2,3`)).toContain("S2 lacked");
-  });
+  test.each(["simulate", "explain"])(
+    "%s does not say that a server with reused zxids got what it lacked",
+    async (command) => {
+      const { out, err } = await runAt(disks, `-q ${command} reused-zxids --start 2+3,1`);
+      expect(out).not.toContain("lacked");
+      expect(err).toContain("can keep different data after they join");
+      expect(await textOf(disks, `${command} one-wiped --start 1+2,3`)).toContain("S2 lacked");
+    },
+  );
 
   test("a large ensemble gets one row per possible leader", async () => {
     const folder = ensembleWith(...[9, 9, 8, 8, 8, 8, 8].map((last): [bigint, [1, 1, number]] => [0n, [1, 1, last]]));
@@ -452,19 +451,18 @@ describe("layouts", () => {
     expect(await votesOf(folderWith(copies), input)).toBe(votesOfOneWiped);
   });
 
-  test.each([
-    "one-wiped/zk#/datalog",
-    "one-wiped/log-#",
-    "txn/zk#",
-  ])("finds each server's dataLogDir at %s", async (pattern) => {
-    const folder = folderWith({ "one-wiped": "one-wiped" });
-    for (const sid of ["1", "3"]) {
-      const target = join(folder, pattern.replace("#", sid), "version-2");
-      mkdirSync(target, { recursive: true });
-      renameSync(join(folder, `one-wiped/zk${sid}/version-2/log.100000001`), join(target, "log.100000001"));
-    }
-    expect(await votesOf(folder, ".")).toBe(votesOfOneWiped);
-  });
+  test.each(["one-wiped/zk#/datalog", "one-wiped/log-#", "txn/zk#"])(
+    "finds each server's dataLogDir at %s",
+    async (pattern) => {
+      const folder = folderWith({ "one-wiped": "one-wiped" });
+      for (const sid of ["1", "3"]) {
+        const target = join(folder, pattern.replace("#", sid), "version-2");
+        mkdirSync(target, { recursive: true });
+        renameSync(join(folder, `one-wiped/zk${sid}/version-2/log.100000001`), join(target, "log.100000001"));
+      }
+      expect(await votesOf(folder, ".")).toBe(votesOfOneWiped);
+    },
+  );
 
   test("follows a version-2 that is a link", async () => {
     const folder = folderWith({ "one-wiped": "one-wiped" });

@@ -42,18 +42,19 @@ describe.each(
   const lines = ndjson.trimEnd().split("\n");
 
   // Test only every third view per scenario, to save time. Across all scenarios, each view is tested many times.
-  test.each(
-    views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
-  )("gets the same explanation as a scenario and as a trace: %s", async (options) => {
-    const simulated = await run(["explain", name, ...options]);
-    expect(simulated).toMatchObject({ code: 0, err: "" });
-    expect(simulated.out).not.toMatch(/undefined|NaN|\[object/);
-    expect(await run(["explain", ...options], { stdin: ndjson })).toEqual(simulated);
-    // In a JSON array, the opening bracket shifts each event down by one line. --json prints line numbers, so it is
-    // skipped.
-    const byText = !options.includes("--json");
-    if (byText) expect(await run(["explain", "-", ...options], { stdin: array })).toEqual(simulated);
-  });
+  test.each(views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]))(
+    "gets the same explanation as a scenario and as a trace: %s",
+    async (options) => {
+      const simulated = await run(["explain", name, ...options]);
+      expect(simulated).toMatchObject({ code: 0, err: "" });
+      expect(simulated.out).not.toMatch(/undefined|NaN|\[object/);
+      expect(await run(["explain", ...options], { stdin: ndjson })).toEqual(simulated);
+      // In a JSON array, the opening bracket shifts each event down by one line. --json prints line numbers, so it is
+      // skipped.
+      const byText = !options.includes("--json");
+      if (byText) expect(await run(["explain", "-", ...options], { stdin: array })).toEqual(simulated);
+    },
+  );
 
   test("every fact names the lines that prove it", async () => {
     const { answer, parts, others } = await explainAsJson([name]);
@@ -279,18 +280,18 @@ describe("filtering an explanation", () => {
   });
 });
 
-test.each([
-  "far-behind",
-  "late-joiner",
-  "repeated-failures",
-  "raft-leader-fails",
-])("the trace of %s gets the same explanation as NDJSON and as a one-line array", async (name) => {
-  const { out: stdin } = await run(["simulate", name, "--json"]);
-  const inOne = `[${stdin.trimEnd().split("\n").join(",")}]`;
-  for (const options of [["--full"], ["--json"]]) {
-    expect(await run(["explain", ...options], { stdin: inOne })).toEqual(await run(["explain", ...options], { stdin }));
-  }
-});
+test.each(["far-behind", "late-joiner", "repeated-failures", "raft-leader-fails"])(
+  "the trace of %s gets the same explanation as NDJSON and as a one-line array",
+  async (name) => {
+    const { out: stdin } = await run(["simulate", name, "--json"]);
+    const inOne = `[${stdin.trimEnd().split("\n").join(",")}]`;
+    for (const options of [["--full"], ["--json"]]) {
+      expect(await run(["explain", ...options], { stdin: inOne })).toEqual(
+        await run(["explain", ...options], { stdin }),
+      );
+    }
+  },
+);
 
 test("a server that cannot be elected is not considered for the best vote", async () => {
   const { out } = await run(["explain", "observer", "--brief"]);

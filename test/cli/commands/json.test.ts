@@ -39,15 +39,13 @@ test("logs that show a winner without its quorum name it only in the answer", as
   expect(explanation).toMatchObject({ leader: null, answer: { leader: 4, inOffice: false } });
 });
 
-test.each([
-  "",
-  " --step 1",
-  " --why-not 4",
-  " --what-if 4.zxid=9",
-])("explain%s names the crashed leader and the winner of the run as it is", async (flags) => {
-  const explanation = JSON.parse(await print(`explain five-server-restart --json${flags}`));
-  expect(explanation).toMatchObject({ initialLeader: 3, leader: 2, answer: { leader: 2 } });
-});
+test.each(["", " --step 1", " --why-not 4", " --what-if 4.zxid=9"])(
+  "explain%s names the crashed leader and the winner of the run as it is",
+  async (flags) => {
+    const explanation = JSON.parse(await print(`explain five-server-restart --json${flags}`));
+    expect(explanation).toMatchObject({ initialLeader: 3, leader: 2, answer: { leader: 2 } });
+  },
+);
 
 test("a truncated trace has no leader at the end", async () => {
   const lines = linesOf(await print("simulate five-server-restart --json"));

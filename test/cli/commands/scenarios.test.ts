@@ -19,11 +19,12 @@ test("the JSON list is sorted by name", async () => {
 
 const zooKeeperScenarios = builtinScenarios().filter(({ protocol }) => protocol === "zookeeper");
 
-test.each(
-  zooKeeperScenarios,
-)("the title of $name has no colon or full stop, and names servers as the election table does", ({ title }) => {
-  for (const text of Object.values(title)) {
-    expect(text).not.toMatch(/\b(leader|server|服务器|伺服器)s? ?\d/i);
-    expect(text).not.toMatch(/[:：.。]$|: |：/);
-  }
-});
+test.each(zooKeeperScenarios)(
+  "the title of $name has no colon or full stop, and names servers as the election table does",
+  ({ title }) => {
+    for (const text of Object.values(title)) {
+      expect(text).not.toMatch(/\b(leader|server|服务器|伺服器)s? ?\d/i);
+      expect(text).not.toMatch(/[:：.。]$|: |：/);
+    }
+  },
+);

@@ -16,16 +16,16 @@ async function eventsOf(description: object, ...options: string[]): Promise<Even
 
 const dropHeaderAndSteps = (events: readonly Event[]) => events.slice(1).filter(({ type }) => type !== "step");
 
-test.each([
-  "zookeeper",
-  ...Object.keys(protocols),
-])("%s: cutting every link of the leader is the same as partitioning it", async (protocol) => {
-  const cluster = (step: object) => ({ servers: 5, leader: 5, steps: [step, { heal: true }] });
-  const cut = await eventsOf(cluster({ cut: [{ from: 5 }, { to: 5 }] }), "--protocol", protocol);
-  const parted = await eventsOf(cluster({ partition: [[1, 2, 3, 4], [5]] }), "--protocol", protocol);
-  expect(dropHeaderAndSteps(cut)).toEqual(dropHeaderAndSteps(parted));
-  expect(dropHeaderAndSteps(cut).some(({ type, to }) => type === "state" && to === "LEADING")).toBe(true);
-});
+test.each(["zookeeper", ...Object.keys(protocols)])(
+  "%s: cutting every link of the leader is the same as partitioning it",
+  async (protocol) => {
+    const cluster = (step: object) => ({ servers: 5, leader: 5, steps: [step, { heal: true }] });
+    const cut = await eventsOf(cluster({ cut: [{ from: 5 }, { to: 5 }] }), "--protocol", protocol);
+    const parted = await eventsOf(cluster({ partition: [[1, 2, 3, 4], [5]] }), "--protocol", protocol);
+    expect(dropHeaderAndSteps(cut)).toEqual(dropHeaderAndSteps(parted));
+    expect(dropHeaderAndSteps(cut).some(({ type, to }) => type === "state" && to === "LEADING")).toBe(true);
+  },
+);
 
 test("a vote that is delayed by slow links loses, and the explanation says so", async () => {
   const description = { servers: 5, network: { slow: [{ from: 5, latency: 400 }] }, expect: { leader: 4 } };

@@ -40,21 +40,22 @@ describe.each(
   });
 
   // Test only every third view per scenario, to save time. Across all scenarios, each view is tested many times.
-  test.each(
-    views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]),
-  )("gives the same output when simulated and when read from its trace: %s", async (options) => {
-    const simulated = await run(["simulate", name, ...options]);
-    expect(await run(["table", ...options], { stdin: ndjson })).toEqual(simulated);
-    expect(await run(["table", ...options], { stdin: json })).toEqual(simulated);
-  });
+  test.each(views.filter((_, at) => (at + turn) % 3 === 0).map((options) => [options]))(
+    "gives the same output when simulated and when read from its trace: %s",
+    async (options) => {
+      const simulated = await run(["simulate", name, ...options]);
+      expect(await run(["table", ...options], { stdin: ndjson })).toEqual(simulated);
+      expect(await run(["table", ...options], { stdin: json })).toEqual(simulated);
+    },
+  );
 
-  test.each([
-    [[]],
-    [["--json"]],
-  ])("gives the same trace when it is printed and simulated again: scenarios NAME %s", async (options) => {
-    const { out } = await run(["scenarios", name, ...options]);
-    expect(await run(["simulate", "-", "--json"], { stdin: out })).toMatchObject({ code: 0, out: ndjson, err: "" });
-  });
+  test.each([[[]], [["--json"]]])(
+    "gives the same trace when it is printed and simulated again: scenarios NAME %s",
+    async (options) => {
+      const { out } = await run(["scenarios", name, ...options]);
+      expect(await run(["simulate", "-", "--json"], { stdin: out })).toMatchObject({ code: 0, out: ndjson, err: "" });
+    },
+  );
 });
 
 test("without a scenario the five-server restart is run", async () => {

@@ -121,17 +121,14 @@ describe("a trace", () => {
     expect(tables.out).toBe((await trace("article-8-8-8-7-7", "--format", "table")).out);
   });
 
-  test.each([
-    "hierarchical",
-    "unlisted-follower",
-    "members-disagree",
-    "one-way",
-    "wiped-majority",
-  ])("of all elections in %s can be read back", async (name) => {
-    const { out: input } = await trace(name, "--all");
-    expect((await run(["table"], { stdin: input })).code).toBe(0);
-    expect((await run(["explain"], { stdin: input })).code).toBe(0);
-  });
+  test.each(["hierarchical", "unlisted-follower", "members-disagree", "one-way", "wiped-majority"])(
+    "of all elections in %s can be read back",
+    async (name) => {
+      const { out: input } = await trace(name, "--all");
+      expect((await run(["table"], { stdin: input })).code).toBe(0);
+      expect((await run(["explain"], { stdin: input })).code).toBe(0);
+    },
+  );
 
   test("can be read from standard input and written to a file", async () => {
     const input = readFileSync(join(folder, "leader-crash/zookeeper-1.log"), "utf8");

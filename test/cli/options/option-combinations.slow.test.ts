@@ -226,34 +226,35 @@ function listChoices(command: Command): string[] {
 const flagOf = (choice: string) => choice.split(" ")[0] ?? "";
 const isFormat = (choice: string) => ["--format", "--json"].includes(flagOf(choice));
 
-test.each(
-  sample(Object.entries(commands), 2),
-)("each option of %s has an effect, is refused or gets a note", async (name, load) => {
-  expect(inputs[name], `add an input for ${name}`).toBeDefined();
-  expect((await observe(name, inputs[name], "")).isRefused).toBe(false);
-  const choices = listChoices((await load()).define());
-  const ownChoices = choices.filter((one) => ![...inputFlags, ...generalFlags].includes(flagOf(one)));
-  const modes = ["", ...ownChoices, ...(modeArguments[name] ? [modeArguments[name]] : [])];
-  const problems: string[] = [];
-  for (const choice of sample(choices)) {
-    const flag = flagOf(choice);
-    for (const mode of inputFlags.includes(flag) ? ["--format json"] : modes) {
-      const pair = `${name} ${choice} with ${mode || "nothing"}`;
-      if (mode === choice || (isFormat(mode) && isFormat(choice)) || harmless.some((one) => one.test(pair))) continue;
-      const special = inputs[`${name} ${flag}`] ?? inputs[`${name} ${flagOf(mode)}`];
-      const input = scenarioFlags.includes(flag) ? "three.yaml" : (special ?? inputs[name]);
-      const before = await observe(name, input, mode);
-      if (before.isRefused) continue;
-      const after = await observe(name, input, mode, choice);
-      const hasEffect = after.effect !== before.effect;
-      const hasNote = after.err.includes(`${flag} has no effect`);
-      const isModeNoted = after.err.includes(`${flagOf(mode)} has no effect`);
-      if (!hasEffect && !hasNote && !(mode && isModeNoted)) problems.push(`${pair}: silently ignored`);
-      if (hasEffect && hasNote) problems.push(`${pair}: the note is wrong`);
+test.each(sample(Object.entries(commands), 2))(
+  "each option of %s has an effect, is refused or gets a note",
+  async (name, load) => {
+    expect(inputs[name], `add an input for ${name}`).toBeDefined();
+    expect((await observe(name, inputs[name], "")).isRefused).toBe(false);
+    const choices = listChoices((await load()).define());
+    const ownChoices = choices.filter((one) => ![...inputFlags, ...generalFlags].includes(flagOf(one)));
+    const modes = ["", ...ownChoices, ...(modeArguments[name] ? [modeArguments[name]] : [])];
+    const problems: string[] = [];
+    for (const choice of sample(choices)) {
+      const flag = flagOf(choice);
+      for (const mode of inputFlags.includes(flag) ? ["--format json"] : modes) {
+        const pair = `${name} ${choice} with ${mode || "nothing"}`;
+        if (mode === choice || (isFormat(mode) && isFormat(choice)) || harmless.some((one) => one.test(pair))) continue;
+        const special = inputs[`${name} ${flag}`] ?? inputs[`${name} ${flagOf(mode)}`];
+        const input = scenarioFlags.includes(flag) ? "three.yaml" : (special ?? inputs[name]);
+        const before = await observe(name, input, mode);
+        if (before.isRefused) continue;
+        const after = await observe(name, input, mode, choice);
+        const hasEffect = after.effect !== before.effect;
+        const hasNote = after.err.includes(`${flag} has no effect`);
+        const isModeNoted = after.err.includes(`${flagOf(mode)} has no effect`);
+        if (!hasEffect && !hasNote && !(mode && isModeNoted)) problems.push(`${pair}: silently ignored`);
+        if (hasEffect && hasNote) problems.push(`${pair}: the note is wrong`);
+      }
     }
-  }
-  expect(problems).toEqual([]);
-});
+    expect(problems).toEqual([]);
+  },
+);
 
 /** Arguments with which an option is accepted, if its usual input and value are not enough. */
 const acceptedUses: Record<string, string> = {
@@ -271,22 +272,23 @@ const acceptedUses: Record<string, string> = {
   "trace --server": "crash.log --format table --server 2",
 };
 
-test.each(
-  sample(Object.entries(commands)),
-)("the help of %s offers no option that it always refuses", async (name, load) => {
-  const { out } = await run(["help", name]);
-  const offered = Array.from(out.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm), ([, flag]) => flag);
-  const refused: string[] = [];
-  for (const choice of listChoices((await load()).define())) {
-    const flag = flagOf(choice);
-    if (flag === "--format" || !offered.includes(flag)) continue;
-    const input = scenarioFlags.includes(flag) ? "three.yaml" : (inputs[`${name} ${flag}`] ?? inputs[name]);
-    const use = acceptedUses[`${name} ${flag}`] ?? acceptedUses[flag] ?? `${input} ${choice}`;
-    const { isRefused, err } = await observe(name, use);
-    if (isRefused) refused.push(`${use}: ${err}`);
-  }
-  expect(refused).toEqual([]);
-});
+test.each(sample(Object.entries(commands)))(
+  "the help of %s offers no option that it always refuses",
+  async (name, load) => {
+    const { out } = await run(["help", name]);
+    const offered = Array.from(out.matchAll(/^ {2}(?:-\w, )?(--[\w-]+)/gm), ([, flag]) => flag);
+    const refused: string[] = [];
+    for (const choice of listChoices((await load()).define())) {
+      const flag = flagOf(choice);
+      if (flag === "--format" || !offered.includes(flag)) continue;
+      const input = scenarioFlags.includes(flag) ? "three.yaml" : (inputs[`${name} ${flag}`] ?? inputs[name]);
+      const use = acceptedUses[`${name} ${flag}`] ?? acceptedUses[flag] ?? `${input} ${choice}`;
+      const { isRefused, err } = await observe(name, use);
+      if (isRefused) refused.push(`${use}: ${err}`);
+    }
+    expect(refused).toEqual([]);
+  },
+);
 
 test("a note names the option and the mode in the user's language, and --quiet hides it", async () => {
   const args = ["simulate", "--format", "csv", "--step", "1"];

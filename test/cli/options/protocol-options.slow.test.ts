@@ -129,18 +129,16 @@ describe("a scenario of another protocol", () => {
     });
   });
 
-  test.each([
-    [[]],
-    [["--format", "markdown"]],
-    [["--format", "csv"]],
-    [["--lang", "zh-TW"]],
-  ])("gives the same output when simulated and when read from its trace: %s", async (options) => {
-    const { out } = await run(["simulate", "talk.yaml", ...options], { files });
-    expect(await run(["table", ...options], { stdin: await traceOf(talkScenario) })).toMatchObject({ code: 0, out });
-    const reported = await run(["explain", "talk.yaml", "--source", "--lang", "zh-TW"], { files });
-    const again = await run(["explain", "--source", "--lang", "zh-TW"], { stdin: await traceOf(talkScenario) });
-    expect(again.out).toBe(reported.out);
-  });
+  test.each([[[]], [["--format", "markdown"]], [["--format", "csv"]], [["--lang", "zh-TW"]]])(
+    "gives the same output when simulated and when read from its trace: %s",
+    async (options) => {
+      const { out } = await run(["simulate", "talk.yaml", ...options], { files });
+      expect(await run(["table", ...options], { stdin: await traceOf(talkScenario) })).toMatchObject({ code: 0, out });
+      const reported = await run(["explain", "talk.yaml", "--source", "--lang", "zh-TW"], { files });
+      const again = await run(["explain", "--source", "--lang", "zh-TW"], { stdin: await traceOf(talkScenario) });
+      expect(again.out).toBe(reported.out);
+    },
+  );
 
   test("is reproduced unchanged from its trace", async () => {
     const trace = await traceOf(talkScenario);

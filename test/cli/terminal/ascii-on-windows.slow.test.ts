@@ -76,18 +76,14 @@ test("in a pipe on Windows, the YAML of status has English comments instead of e
   expect(parse(windows.out)).toEqual(parse(linux.out));
 });
 
-test.each([
-  "simulate",
-  "scenarios",
-  "scenarios raft",
-  "schema",
-  "trace 日志.log --list",
-  "trace 日志.log --replay",
-])("the text of %s is not escaped on Windows", async (line) => {
-  const { linux, windows } = await runOnBoth(line);
-  expect(windows.out).not.toMatch(ascii);
-  expect(windows.out).toBe(linux.out);
-});
+test.each(["simulate", "scenarios", "scenarios raft", "schema", "trace 日志.log --list", "trace 日志.log --replay"])(
+  "the text of %s is not escaped on Windows",
+  async (line) => {
+    const { linux, windows } = await runOnBoth(line);
+    expect(windows.out).not.toMatch(ascii);
+    expect(windows.out).toBe(linux.out);
+  },
+);
 
 test("JSON keeps its Chinese characters on Linux, on a Windows console, and in a file of -o", async () => {
   const title = "宕机";

@@ -150,15 +150,15 @@ describe("an invalid trace", async () => {
     expect(await problemsOf("table", "trace.ndjson", text)).toEqual([expected]);
   });
 
-  test.each([
-    "servers: 3\n",
-    '{\n  "servers": 3\n}\n',
-  ])("that is really a scenario gets a suggestion to run simulate: %j", async (text) => {
-    expect(await runAndGetErrors(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
-      "a.txt: table does not read a scenario; to see its election, run: zk-elect simulate a.txt",
-    ]);
-    expect(await runAndGetErrors(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}${pipeAdvice}`]);
-  });
+  test.each(["servers: 3\n", '{\n  "servers": 3\n}\n'])(
+    "that is really a scenario gets a suggestion to run simulate: %j",
+    async (text) => {
+      expect(await runAndGetErrors(["table", "a.txt"], { files: { "a.txt": text } })).toEqual([
+        "a.txt: table does not read a scenario; to see its election, run: zk-elect simulate a.txt",
+      ]);
+      expect(await runAndGetErrors(["table", "-"], { stdin: text })).toEqual([`-:${notATrace}${pipeAdvice}`]);
+    },
+  );
 
   test("given to simulate gets a pointer to the commands that read traces", async () => {
     expect(await problemsOf("simulate", "trace.ndjson", lines.join("\n"))).toEqual([

@@ -158,15 +158,12 @@ describe("the language of an error", () => {
     expect(await runAndGetErrors(["simulate", "--lang"], { env })).toEqual(['选项 "--lang <language>" 缺少值']);
   });
 
-  test.each([
-    "simulate",
-    "table",
-    "scenarios",
-    "schema",
-    "help",
-  ])("can be set with --lang, which the help of %s lists", async (command) => {
-    expect((await run([command, "--help"])).out).toContain("--lang <language>");
-  });
+  test.each(["simulate", "table", "scenarios", "schema", "help"])(
+    "can be set with --lang, which the help of %s lists",
+    async (command) => {
+      expect((await run([command, "--help"])).out).toContain("--lang <language>");
+    },
+  );
 
   test("also applies to system errors", async () => {
     const env = { LANG: "zh_TW.UTF-8" };

@@ -39,13 +39,12 @@ sampleEach([
   expect((await run(["simulate", ...flags.split(" ")])).code).toBe(0);
 });
 
-test.each([
-  "simulate late-joiner --node 2",
-  "simulate --servers 3 --node 2",
-  "table --node 2",
-])("%s leads to the filter, because the ensemble is given", async (line) => {
-  expect(await runAndGetErrors(line.split(" "))).toEqual([expect.stringMatching(/did you mean --server 2\?$/)]);
-});
+test.each(["simulate late-joiner --node 2", "simulate --servers 3 --node 2", "table --node 2"])(
+  "%s leads to the filter, because the ensemble is given",
+  async (line) => {
+    expect(await runAndGetErrors(line.split(" "))).toEqual([expect.stringMatching(/did you mean --server 2\?$/)]);
+  },
+);
 
 sampleEach([
   ["simulate --servers 5 --fail 5@2", undefined],
@@ -66,12 +65,11 @@ sampleEach([
   expect(leaders).toEqual([2]);
 });
 
-test.each([
-  "--add 4",
-  "--add-server=4",
-  "--remove 3",
-])("%s leads to a command with --members that runs", async (option) => {
-  const [error = ""] = await runAndGetErrors(["simulate", "--servers", "3", ...option.split(" ")]);
-  const [, command = ""] = /with --members .*: (zk-elect .*)/.exec(error) ?? [];
-  expect((await run(argumentsOf(command))).out).toMatch(/S4 starts +FOLLOWING +FOLLOWING +LEADING +FOLLOWING/);
-});
+test.each(["--add 4", "--add-server=4", "--remove 3"])(
+  "%s leads to a command with --members that runs",
+  async (option) => {
+    const [error = ""] = await runAndGetErrors(["simulate", "--servers", "3", ...option.split(" ")]);
+    const [, command = ""] = /with --members .*: (zk-elect .*)/.exec(error) ?? [];
+    expect((await run(argumentsOf(command))).out).toMatch(/S4 starts +FOLLOWING +FOLLOWING +LEADING +FOLLOWING/);
+  },
+);

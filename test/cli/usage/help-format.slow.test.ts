@@ -76,25 +76,26 @@ describe("help", () => {
       for (const line of text.split("\n")) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     });
 
-    test.each(
-      Object.entries(messages.commands),
-    )("%s describes exactly its own arguments and options", async (command, own) => {
-      const { out } = await run([command, "--help", "--lang", language]);
-      const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>| \[\w+\])?(.*)$/gm)];
-      expect(terms.length).toBeGreaterThan(1);
-      for (const [line, , text] of terms) expect(text, line).toMatch(/^ {2,}\S/);
-      const names = terms.map(([, name]) => name);
-      expect(names).toEqual(expect.arrayContaining(Object.keys(own.options)));
-      for (const [name, message] of Object.entries(own.arguments)) {
-        const text = typeof message === "string" ? message : message([]);
-        expect(out.split("\n").some((line) => line.trim().startsWith(name) && line.includes(text.slice(0, 6)))).toBe(
-          true,
+    test.each(Object.entries(messages.commands))(
+      "%s describes exactly its own arguments and options",
+      async (command, own) => {
+        const { out } = await run([command, "--help", "--lang", language]);
+        const terms = [...out.matchAll(/^ {2}(?:-\w, )?--([\w-]+)(?: <[^>]+>| \[\w+\])?(.*)$/gm)];
+        expect(terms.length).toBeGreaterThan(1);
+        for (const [line, , text] of terms) expect(text, line).toMatch(/^ {2,}\S/);
+        const names = terms.map(([, name]) => name);
+        expect(names).toEqual(expect.arrayContaining(Object.keys(own.options)));
+        for (const [name, message] of Object.entries(own.arguments)) {
+          const text = typeof message === "string" ? message : message([]);
+          expect(out.split("\n").some((line) => line.trim().startsWith(name) && line.includes(text.slice(0, 6)))).toBe(
+            true,
+          );
+        }
+        expect(own.examples.map(([example]) => example)).toEqual(
+          helpMessagesOf("en").commands[command as "simulate"].examples.map(([example]) => example),
         );
-      }
-      expect(own.examples.map(([example]) => example)).toEqual(
-        helpMessagesOf("en").commands[command as "simulate"].examples.map(([example]) => example),
-      );
-    });
+      },
+    );
 
     test("every option description belongs to an existing option", async () => {
       const pages = await Promise.all(["", ...commands].map((command) => run(["help", command].filter(Boolean))));

@@ -143,17 +143,23 @@ describe("older releases count reports differently", () => {
     ["3.4.0", "kept quorum", "kept quorum"],
     ["3.4.6", "kept quorum", "joined established"],
     ["3.6.0", "joined established", "joined established"],
-  ] as const)("%s, reports from the same election: different peerEpochs give %s, different zxids give %s", (release, epochs, zxids) => {
-    expect([hearsAs(release, 1, otherEpoch), hearsAs(release, 1, otherZxid)]).toEqual([epochs, zxids]);
-  });
+  ] as const)(
+    "%s, reports from the same election: different peerEpochs give %s, different zxids give %s",
+    (release, epochs, zxids) => {
+      expect([hearsAs(release, 1, otherEpoch), hearsAs(release, 1, otherZxid)]).toEqual([epochs, zxids]);
+    },
+  );
 
   test.each([
     ["3.4.0", "kept quorum", "kept quorum"],
     ["3.4.6", "kept quorum", "joined established"],
     ["3.6.0", "kept quorum", "joined established"],
-  ] as const)("%s, reports from another election: different peerEpochs give %s, different zxids give %s", (release, epochs, zxids) => {
-    expect([hearsAs(release, 4, otherEpoch), hearsAs(release, 4, otherZxid)]).toEqual([epochs, zxids]);
-  });
+  ] as const)(
+    "%s, reports from another election: different peerEpochs give %s, different zxids give %s",
+    (release, epochs, zxids) => {
+      expect([hearsAs(release, 4, otherEpoch), hearsAs(release, 4, otherZxid)]).toEqual([epochs, zxids]);
+    },
+  );
 
   test("up to 3.5, LOOKING votes count together with a leader's report only if that report is in outofelection", () => {
     const begun = (release: ReportRelease) => {

@@ -29,16 +29,19 @@ describe("a server that has decided", () => {
   test.each<[PeerState, ServerUnderTest]>([
     ["FOLLOWING", follower],
     ["LEADING", leader],
-  ])("a %s server replies to a LOOKING server from any election with its decision, and keeps its state", (state, subject) => {
-    for (const electionEpoch of [1, 2, 9]) {
-      const after = deliverNotifications(subject, from(2, vote(2, 9n, 9), { electionEpoch }));
-      expect(describeHandling(after)).toBe("replied looking");
-      const { current, self } = subject.state;
-      const notification = from(self.sid, vote(3), { electionEpoch: 2, state, round: current.round });
-      expect(after.done.answers).toEqual([{ to: 2, notification }]);
-      expect(after.state).toBe(subject.state);
-    }
-  });
+  ])(
+    "a %s server replies to a LOOKING server from any election with its decision, and keeps its state",
+    (state, subject) => {
+      for (const electionEpoch of [1, 2, 9]) {
+        const after = deliverNotifications(subject, from(2, vote(2, 9n, 9), { electionEpoch }));
+        expect(describeHandling(after)).toBe("replied looking");
+        const { current, self } = subject.state;
+        const notification = from(self.sid, vote(3), { electionEpoch: 2, state, round: current.round });
+        expect(after.done.answers).toEqual([{ to: 2, notification }]);
+        expect(after.state).toBe(subject.state);
+      }
+    },
+  );
 
   test("the reply has the epoch that was established after the decision", () => {
     const established = applyInput(follower.state, { kind: "established", epoch: 5 });

@@ -96,26 +96,24 @@ describe("the checker rejects an explanation with an altered claim", () => {
   });
 });
 
-test.each([
-  undefined,
-  "quorum",
-  "observer",
-  "members",
-] as const)("the checker rejects mayBeConfirmed: %s if only an empty disk leaves doubt", async (mayBeConfirmed) => {
-  const description = {
-    servers: [
-      { sid: 1, zxid: 15 },
-      { sid: 2, zxid: 0 },
-      { sid: 3, zxid: 7 },
-    ],
-    steps: [{ start: [2, 3] }, { start: [1] }],
-  };
-  const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));
-  const explanation = explain(lines);
-  expect(findFalseClaims(explanation, lines)).toEqual([]);
-  const parts = explanation.parts.map((part) => ({
-    ...part,
-    facts: part.facts.map((fact) => (fact.kind === "lost" ? { ...fact, mayBeConfirmed } : fact)),
-  }));
-  expect(findFalseClaims({ ...explanation, parts } as Explanation, lines).join()).toContain("evidence");
-});
+test.each([undefined, "quorum", "observer", "members"] as const)(
+  "the checker rejects mayBeConfirmed: %s if only an empty disk leaves doubt",
+  async (mayBeConfirmed) => {
+    const description = {
+      servers: [
+        { sid: 1, zxid: 15 },
+        { sid: 2, zxid: 0 },
+        { sid: 3, zxid: 7 },
+      ],
+      steps: [{ start: [2, 3] }, { start: [1] }],
+    };
+    const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));
+    const explanation = explain(lines);
+    expect(findFalseClaims(explanation, lines)).toEqual([]);
+    const parts = explanation.parts.map((part) => ({
+      ...part,
+      facts: part.facts.map((fact) => (fact.kind === "lost" ? { ...fact, mayBeConfirmed } : fact)),
+    }));
+    expect(findFalseClaims({ ...explanation, parts } as Explanation, lines).join()).toContain("evidence");
+  },
+);

@@ -53,18 +53,19 @@ test("--full does not give 0 votes to a candidate for which a server has just vo
   expect(text).toContain("S1 has counted no votes for S4 (zxid 0), and stays LOOKING.");
 });
 
-test.each(
-  sample([100, 95, 105, 110, 120, 140, 160, 200], 1),
-)("the last %i lines of a healthy follower deny no leader", async (count) => {
-  const lines = textOf("cold-start-sequential", "zookeeper-1.log").split("\n");
-  const files = { "zookeeper.log": lines.slice(-count).join("\n") };
-  const { headline, lastRow } = await readTable(files);
-  expect(lastRow).toContain("FOLLOWING");
-  for (const text of [headline, await explain(files), await explain(files, "--full")]) {
-    expect(text).toMatch(/^The(se)? logs (do not show|contain no votes)|S3 (leads|is|becomes)/);
-    expect(text).not.toMatch(/before a leader is elected|there is no leader|nobody (is|was) elected/i);
-  }
-});
+test.each(sample([100, 95, 105, 110, 120, 140, 160, 200], 1))(
+  "the last %i lines of a healthy follower deny no leader",
+  async (count) => {
+    const lines = textOf("cold-start-sequential", "zookeeper-1.log").split("\n");
+    const files = { "zookeeper.log": lines.slice(-count).join("\n") };
+    const { headline, lastRow } = await readTable(files);
+    expect(lastRow).toContain("FOLLOWING");
+    for (const text of [headline, await explain(files), await explain(files, "--full")]) {
+      expect(text).toMatch(/^The(se)? logs (do not show|contain no votes)|S3 (leads|is|becomes)/);
+      expect(text).not.toMatch(/before a leader is elected|there is no leader|nobody (is|was) elected/i);
+    }
+  },
+);
 
 test("a tail that begins during an election, and ends as a follower, leaves the winner open", async () => {
   const files = packedLog("special-logs/tail-of-a-follower/zookeeper-1.log.gz");

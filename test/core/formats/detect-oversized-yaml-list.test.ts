@@ -17,13 +17,12 @@ test.each([
   expect(blankLongList(text, "steps", 3)).toBeUndefined();
 });
 
-test.each([
-  "steps:\n  - &a a\n  - b\n  - c\ntitle: *a\n",
-  "steps: ['a, b, c, d']",
-  "other:\n  steps: [a, b, c]",
-])("leaves %j to the parser", (text) => {
-  expect(blankLongList(text, "steps", 2)).toBeUndefined();
-});
+test.each(["steps:\n  - &a a\n  - b\n  - c\ntitle: *a\n", "steps: ['a, b, c, d']", "other:\n  steps: [a, b, c]"])(
+  "leaves %j to the parser",
+  (text) => {
+    expect(blankLongList(text, "steps", 2)).toBeUndefined();
+  },
+);
 
 sampleEach([
   ["a.yaml", `servers: 3\nleader: 3\nsteps:\n${"  - wait: 1\n".repeat(10_001)}`, "4:3"],

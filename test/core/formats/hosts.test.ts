@@ -28,16 +28,13 @@ test("a host is loopback, a wildcard or remote, however it is written", () => {
   expect(hosts.filter((host) => !isOwnHost(host))).toEqual(remote);
 });
 
-test.each([
-  "HOST:3888",
-  "/HOST:3888",
-  "zk2/HOST:3888",
-  "HOST/<unresolved>:3888",
-  "zk2(HOST):2181",
-])("an address written as %s is loopback if its host is", (form) => {
-  const hosts = [...loopback, ...wildcard, ...remote];
-  expect(hosts.filter((host) => isLoopbackAddress(form.replace("HOST", host)))).toEqual(loopback);
-});
+test.each(["HOST:3888", "/HOST:3888", "zk2/HOST:3888", "HOST/<unresolved>:3888", "zk2(HOST):2181"])(
+  "an address written as %s is loopback if its host is",
+  (form) => {
+    const hosts = [...loopback, ...wildcard, ...remote];
+    expect(hosts.filter((host) => isLoopbackAddress(form.replace("HOST", host)))).toEqual(loopback);
+  },
+);
 
 test("a host whose name only begins with localhost resolves to loopback, and is not listed as loopback", () => {
   expect(classifyLoopback(["localhost-2/127.0.1.1:3888"], [])).toEqual({ listed: undefined, resolved: ["127.0.1.1"] });

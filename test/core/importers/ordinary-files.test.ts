@@ -5,16 +5,13 @@ import { simulate } from "../../../src/index.ts";
 import { sample } from "../../support/tiers.ts";
 import { problemsOf, read } from "../scenario/helpers.ts";
 
-test.each([
-  "#DIV/0!",
-  "#N/A",
-  "#NAME?",
-  "#REF!",
-  "#####",
-])("the spreadsheet error %s is not a comment", async (cell) => {
-  const problems = await problemsOf(`sid,zxid\n${cell},9\n2,8\n3,7\n`, "a.csv");
-  expect(problems).toEqual([expect.stringMatching(/^a\.csv:2:1: expected a server id/)]);
-});
+test.each(["#DIV/0!", "#N/A", "#NAME?", "#REF!", "#####"])(
+  "the spreadsheet error %s is not a comment",
+  async (cell) => {
+    const problems = await problemsOf(`sid,zxid\n${cell},9\n2,8\n3,7\n`, "a.csv");
+    expect(problems).toEqual([expect.stringMatching(/^a\.csv:2:1: expected a server id/)]);
+  },
+);
 
 test("a single row that starts with # and a new sid is rejected as ambiguous", async () => {
   const problems = await problemsOf("sid,zxid\n1,8\n2,8\n#3,9\n", "a.csv");

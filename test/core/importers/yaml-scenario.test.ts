@@ -21,13 +21,12 @@ describe("a note at the top level", () => {
     expect(await simulate(text)).toEqual({ leader: 1, err: expect.stringContaining(named) });
   });
 
-  test.each([
-    "description:\n  fail: S3\n",
-    "description:\n  leader: 1\n",
-    "notes: [up, up, down]\n",
-  ])("is refused if it may hold fields or states: %j", async (note) => {
-    expect(await problemsOf(`servers: 3\n${note}`, "f")).toEqual([expect.stringMatching(/^f:2:1: unknown field/)]);
-  });
+  test.each(["description:\n  fail: S3\n", "description:\n  leader: 1\n", "notes: [up, up, down]\n"])(
+    "is refused if it may hold fields or states: %j",
+    async (note) => {
+      expect(await problemsOf(`servers: 3\n${note}`, "f")).toEqual([expect.stringMatching(/^f:2:1: unknown field/)]);
+    },
+  );
 
   test.each(["zxdi", "fial"])("does not hide the typo %s", async (typo) => {
     expect(await problemsOf(`description: mine\nservers: 3\n${typo}: [3]\n`, "f")).toEqual([

@@ -14,17 +14,18 @@ const terms =
   /^(S|ID|Leader|electionEpoch|n|round|LOOKING|LEADING|FOLLOWING|OBSERVING|sid|zxid|epoch|peerEpoch|eN|e|a|b|ms|DIFF|TRUNC|SNAP)$/;
 
 describe("an explanation in Chinese", () => {
-  test.each(
-    chinese,
-  )("%s has no untranslated word, no line break inside a vote, and no line that starts with punctuation", (file) => {
-    const text = readFileSync(join(folder, file), "utf8");
-    expect((text.match(/[A-Za-z]+/g) ?? []).filter((word) => !terms.test(word))).toEqual([]);
-    for (const line of text.split("\n")) {
-      expect(line).not.toMatch(/^ *[，；：、。）)]/);
-      expect(line).not.toMatch(/（$/);
-      expect(line).not.toMatch(/\([^)]*,$/);
-    }
-  });
+  test.each(chinese)(
+    "%s has no untranslated word, no line break inside a vote, and no line that starts with punctuation",
+    (file) => {
+      const text = readFileSync(join(folder, file), "utf8");
+      expect((text.match(/[A-Za-z]+/g) ?? []).filter((word) => !terms.test(word))).toEqual([]);
+      for (const line of text.split("\n")) {
+        expect(line).not.toMatch(/^ *[，；：、。）)]/);
+        expect(line).not.toMatch(/（$/);
+        expect(line).not.toMatch(/\([^)]*,$/);
+      }
+    },
+  );
 });
 
 describe("Chinese output uses full-width punctuation", () => {

@@ -49,17 +49,18 @@ slowTest(
   },
 );
 
-test.each(
-  sample(recorded, 1),
-)("the election table matches the trace of the recording %s and of its shortened versions", async (recording) => {
-  const faults: string[] = [];
-  for (const { name, logs, config } of listShortenedVersions(recording)) {
-    faults.push(
-      ...findElectionTableFaults((await traceLogs(logs, { config })).lines).map((fault) => `${name}: ${fault}`),
-    );
-  }
-  expect(faults.slice(0, 5)).toEqual([]);
-});
+test.each(sample(recorded, 1))(
+  "the election table matches the trace of the recording %s and of its shortened versions",
+  async (recording) => {
+    const faults: string[] = [];
+    for (const { name, logs, config } of listShortenedVersions(recording)) {
+      faults.push(
+        ...findElectionTableFaults((await traceLogs(logs, { config })).lines).map((fault) => `${name}: ${fault}`),
+      );
+    }
+    expect(faults.slice(0, 5)).toEqual([]);
+  },
+);
 
 describe("the referee detects a fault injected into a correct election table", async () => {
   const simulate = async (flags: string) => {

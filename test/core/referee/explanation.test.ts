@@ -57,14 +57,15 @@ slowTest("the explanations and captions of the built-in scenarios are true", () 
   expect(zookeeperScenarios.flatMap(({ name }) => findFaults(name, linesOf(builtin(name) as Cluster)))).toEqual([]);
 });
 
-test.each(
-  sample(recorded, 1),
-)("the explanations and captions of the recording %s and its shortened versions are true", async (recording) => {
-  const faults: string[] = [];
-  for (const { name, logs, config } of listShortenedVersions(recording))
-    faults.push(...findFaults(name, (await traceLogs(logs, { config })).lines));
-  expect(faults).toEqual([]);
-});
+test.each(sample(recorded, 1))(
+  "the explanations and captions of the recording %s and its shortened versions are true",
+  async (recording) => {
+    const faults: string[] = [];
+    for (const { name, logs, config } of listShortenedVersions(recording))
+      faults.push(...findFaults(name, (await traceLogs(logs, { config })).lines));
+    expect(faults).toEqual([]);
+  },
+);
 
 test("the explanation is true if the only rival crashed after voting for the winner", async () => {
   expect(findFaults("seed 3525", await simulateScenario(randomScenario(3525)))).toEqual([]);

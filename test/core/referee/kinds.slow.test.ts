@@ -171,16 +171,17 @@ test("the statements of rare kinds are true", () => {
   expect(faults).toEqual([]);
 });
 
-test.each(
-  Object.entries(statementsIn),
-)("the referee accepts each kind of statement in %s for its own run, and rejects it for another", (file, statementsOf) => {
-  const checked = new Set<string>();
-  for (const run of runs) {
-    for (const { kind, isTrueOf } of statementsOf(run)) {
-      if (!checked.has(kind) && isTrueOf(run) && runs.some((other) => isTrueOf(other) === false)) checked.add(kind);
+test.each(Object.entries(statementsIn))(
+  "the referee accepts each kind of statement in %s for its own run, and rejects it for another",
+  (file, statementsOf) => {
+    const checked = new Set<string>();
+    for (const run of runs) {
+      for (const { kind, isTrueOf } of statementsOf(run)) {
+        if (!checked.has(kind) && isTrueOf(run) && runs.some((other) => isTrueOf(other) === false)) checked.add(kind);
+      }
     }
-  }
-  const declared = readDeclaredKinds(file);
-  expect(declared.length).toBeGreaterThan(5);
-  expect(declared.filter((kind) => !checked.has(kind))).toEqual([]);
-});
+    const declared = readDeclaredKinds(file);
+    expect(declared.length).toBeGreaterThan(5);
+    expect(declared.filter((kind) => !checked.has(kind))).toEqual([]);
+  },
+);

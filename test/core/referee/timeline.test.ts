@@ -69,14 +69,15 @@ slowTest("the timeline agrees with the raw events of random runs", async () => {
   }
 });
 
-test.each(
-  sample(recorded),
-)("the timeline agrees with the raw events of the recording %s and its shortened versions", async (recording) => {
-  for (const { name, logs, config } of listShortenedVersions(recording)) {
-    const { lines } = await traceLogs(logs, { config });
-    expect({ name, faults: findFaults(lines) }).toEqual({ name, faults: [] });
-  }
-});
+test.each(sample(recorded))(
+  "the timeline agrees with the raw events of the recording %s and its shortened versions",
+  async (recording) => {
+    for (const { name, logs, config } of listShortenedVersions(recording)) {
+      const { lines } = await traceLogs(logs, { config });
+      expect({ name, faults: findFaults(lines) }).toEqual({ name, faults: [] });
+    }
+  },
+);
 
 /** S3 is elected and freezes, and then S2 is elected. */
 async function logReplacedLeader(): Promise<TraceLine[]> {

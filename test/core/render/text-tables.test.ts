@@ -60,14 +60,17 @@ test.each([
   ["en", "FOLLOWING S2,", "before, after"],
   ["zh-CN", "FOLLOWING S2，", "之前、之后"],
   ["zh-TW", "FOLLOWING S2，", "之前、之後"],
-] as const)("in %s a report is wrapped before its epoch, and merged columns share a heading", async (language, who, head) => {
-  const story = await roundLogFromYaml(
-    "{ servers: [{ sid: 1, epoch: 4, zxid: '3:4000000001' }, { sid: 2, epoch: 3 }, { sid: 3, epoch: 3 }], leader: 2, committed: 0, steps: [{ fail: [1] }, { restart: [1], for: 3 }] }",
-  );
-  const text = textOf(story, { language, width: 66 });
-  expect(text).toMatch(new RegExp(`│ S3 ${who} │[^\\n]*\\n│ +│ {3}epoch 3 `));
-  expect(text).toContain(`│ ${head} `);
-});
+] as const)(
+  "in %s a report is wrapped before its epoch, and merged columns share a heading",
+  async (language, who, head) => {
+    const story = await roundLogFromYaml(
+      "{ servers: [{ sid: 1, epoch: 4, zxid: '3:4000000001' }, { sid: 2, epoch: 3 }, { sid: 3, epoch: 3 }], leader: 2, committed: 0, steps: [{ fail: [1] }, { restart: [1], for: 3 }] }",
+    );
+    const text = textOf(story, { language, width: 66 });
+    expect(text).toMatch(new RegExp(`│ S3 ${who} │[^\\n]*\\n│ +│ {3}epoch 3 `));
+    expect(text).toContain(`│ ${head} `);
+  },
+);
 
 test("the tables of a large ensemble are summarized instead of having one row per server", async () => {
   const text = textOf(await roundLogFromYaml("servers: 60"));

@@ -205,18 +205,19 @@ describe("a trace takes --then", () => {
 
   const released = join(import.meta.dirname, "../../suites/released/frozen/traces");
 
-  test.each(
-    sample(readdirSync(released), 1),
-  )("the released trace %s is continued, if it is simulated", async (name) => {
-    const bytes = readFileSync(join(released, name));
-    const trace = String(name.endsWith(".gz") ? gunzipSync(bytes) : bytes);
-    const header = trace.startsWith("[") ? JSON.parse(trace)[0] : JSON.parse(trace.split("\n", 1)[0] ?? "");
-    const { code, err } = await onTrace(trace, "simulate t --then --heal --json -q");
-    if (header.source === "log") expect(err).toMatch(/^zk-elect: --then: an election from real logs[^\n]*\n$/);
-    else if (header.check) expect(err).toContain("cannot be simulated again");
-    else if (name === "cut.ndjson") expect(err).toContain("--then needs a whole trace");
-    else expect({ code, err }).toEqual({ code: 0, err: "" });
-  });
+  test.each(sample(readdirSync(released), 1))(
+    "the released trace %s is continued, if it is simulated",
+    async (name) => {
+      const bytes = readFileSync(join(released, name));
+      const trace = String(name.endsWith(".gz") ? gunzipSync(bytes) : bytes);
+      const header = trace.startsWith("[") ? JSON.parse(trace)[0] : JSON.parse(trace.split("\n", 1)[0] ?? "");
+      const { code, err } = await onTrace(trace, "simulate t --then --heal --json -q");
+      if (header.source === "log") expect(err).toMatch(/^zk-elect: --then: an election from real logs[^\n]*\n$/);
+      else if (header.check) expect(err).toContain("cannot be simulated again");
+      else if (name === "cut.ndjson") expect(err).toContain("--then needs a whole trace");
+      else expect({ code, err }).toEqual({ code: 0, err: "" });
+    },
+  );
 
   sampleEach(["simulate", "explain"])("%s gives one error for a trace that it cannot continue", async (name) => {
     const trace = await saved("--servers 3");

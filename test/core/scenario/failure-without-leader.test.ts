@@ -108,16 +108,16 @@ test("the page can restart a failed server, and export the result", async () => 
   expect(edited && (await readScenario(clusterToYaml(edited)))).toMatchObject({ steps: { length: 2 } });
 });
 
-test.each([
-  `${article} --restart 3`,
-  `--start 1+2+3+4+5 ${article}`,
-])("%s can be run again from its trace's header, and as a command line", async (args) => {
-  const { out, cluster } = await traceOf(args);
-  const stdin = JSON.stringify(cluster);
-  expect((await run(["simulate", "-", "--json"], { stdin })).out).toBe(out);
-  const again = clusterToArguments(await readScenario(stdin));
-  expect((await run(["simulate", ...again, "--json"])).out).toBe(out);
-});
+test.each([`${article} --restart 3`, `--start 1+2+3+4+5 ${article}`])(
+  "%s can be run again from its trace's header, and as a command line",
+  async (args) => {
+    const { out, cluster } = await traceOf(args);
+    const stdin = JSON.stringify(cluster);
+    expect((await run(["simulate", "-", "--json"], { stdin })).out).toBe(out);
+    const again = clusterToArguments(await readScenario(stdin));
+    expect((await run(["simulate", ...again, "--json"])).out).toBe(out);
+  },
+);
 
 test.each([
   [[{ start: [1, 2], failed: [2] }], /failed\[0\]: .*server 2/],

@@ -103,19 +103,18 @@ test("a saved run remembers which zxid is a guess", async () => {
   expect([code, err]).toEqual([2, expect.stringContaining("the zxid of S3 is not given")]);
 });
 
-test.each([
-  "--brief",
-  "",
-  "--full",
-])("explain %s calls a guessed zxid assumed wherever it is a reason", async (form) => {
-  const { out } = await runOn(`explain --zxid -,7,5,7,5 --leader 4 --fail 4 ${form}`.trim());
-  const reasons = unwrap(out)
-    .split(/\. | (?=S\d (?:same|lower) zxid)/)
-    .filter((sentence) => /S1 and S2 had the highest|sid \(?(1 < 2|2 > 1)|S1 \(zxid 7\) because/.test(sentence));
-  expect(reasons).not.toEqual([]);
-  for (const reason of reasons) expect(reason).toContain("with an assumed zxid for S1");
-  expect(unwrap(out)).not.toMatch(/assumed zxid for S[23]/);
-});
+test.each(["--brief", "", "--full"])(
+  "explain %s calls a guessed zxid assumed wherever it is a reason",
+  async (form) => {
+    const { out } = await runOn(`explain --zxid -,7,5,7,5 --leader 4 --fail 4 ${form}`.trim());
+    const reasons = unwrap(out)
+      .split(/\. | (?=S\d (?:same|lower) zxid)/)
+      .filter((sentence) => /S1 and S2 had the highest|sid \(?(1 < 2|2 > 1)|S1 \(zxid 7\) because/.test(sentence));
+    expect(reasons).not.toEqual([]);
+    for (const reason of reasons) expect(reason).toContain("with an assumed zxid for S1");
+    expect(unwrap(out)).not.toMatch(/assumed zxid for S[23]/);
+  },
+);
 
 test("a zxid is no longer assumed once its server has synchronized", async () => {
   const { out } = await runOn("explain --zxid -,7,5,7,5 --leader 4 --fail 4 --fail 2 --brief");

@@ -128,11 +128,14 @@ test.each<[PodOrder | undefined, number[], ImportNotice, object[]]>([
   ["inOrder", [3], notStarted(3), [{ kind: "pod-order", order: "inOrder", sids: [1, 2] }, notStarted(3)]],
   ["inOrder", [2, 3], notStarted(2, 3), [notStarted(2, 3)]],
   [undefined, [], { kind: "external-servers", sids: [1] }, [{ kind: "external-servers", sids: [1], local: [2, 3] }]],
-])("three containers in the order %s, of which %j are off, have their notices", async (order, off, notice, expected) => {
-  const written = { ...(await readDescription("servers: 3", "f")), notices: [notice] };
-  const description = await planScenario(applyPodOrder(order, written, off));
-  expect(findScenarioNotices(description, normalize(description))).toEqual(expected);
-});
+])(
+  "three containers in the order %s, of which %j are off, have their notices",
+  async (order, off, notice, expected) => {
+    const written = { ...(await readDescription("servers: 3", "f")), notices: [notice] };
+    const description = await planScenario(applyPodOrder(order, written, off));
+    expect(findScenarioNotices(description, normalize(description))).toEqual(expected);
+  },
+);
 
 describe("notices about the steps", () => {
   const startsAll = "servers: 2\nsteps: [{ start: [1, 2] }]\n";

@@ -84,13 +84,14 @@ test("the note's example restarts the server that the user named", async () => {
   expect((await simulate("--start 3", table("follower follower leader"))).err).toContain("--stop 3 --start 3");
 });
 
-test.each([
-  1, 3,
-])("--fail and --start of the running server %i keep the table's states, without a note", async (sid) => {
-  const stdin = table("follower follower leader");
-  const { events } = await simulate(`--fail ${sid} --restart ${sid}`, stdin);
-  expect(await simulate(`--fail ${sid} --start ${sid}`, stdin)).toMatchObject({ events, err: "" });
-});
+test.each([1, 3])(
+  "--fail and --start of the running server %i keep the table's states, without a note",
+  async (sid) => {
+    const stdin = table("follower follower leader");
+    const { events } = await simulate(`--fail ${sid} --restart ${sid}`, stdin);
+    expect(await simulate(`--fail ${sid} --start ${sid}`, stdin)).toMatchObject({ events, err: "" });
+  },
+);
 
 test("--fail leader and --start of that server keep the table's states, without a note", async () => {
   const stdin = table("follower leader down");

@@ -66,17 +66,13 @@ test.each(["en", "zh-CN", "zh-TW"] as const)("in %s, the description of an examp
   }
 });
 
-test.each([
-  "数据节点1",
-  "网络节点1",
-  "节点1数据",
-  "客户端2",
-  "client1",
-  "network_2",
-])("a filler word stays in the name %s", (name) => {
-  for (const line of [`fail ${name}`, `请让${name}宕机`])
-    expect(parseStepLine(line)).toEqual([{ flag: "fail", text: name }]);
-});
+test.each(["数据节点1", "网络节点1", "节点1数据", "客户端2", "client1", "network_2"])(
+  "a filler word stays in the name %s",
+  (name) => {
+    for (const line of [`fail ${name}`, `请让${name}宕机`])
+      expect(parseStepLine(line)).toEqual([{ flag: "fail", text: name }]);
+  },
+);
 
 test.each([
   ["2台宕机", undefined],

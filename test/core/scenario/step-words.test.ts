@@ -61,15 +61,12 @@ test.each([
   expect(await stepsOf(first, second)).toBe(steps);
 });
 
-test.each([
-  { disconnect: [1, 2] },
-  { isolate: 1 },
-  { commit: 1 },
-  "split 1/2,3",
-  { crash: 1, kill: 2 },
-])("a file refuses the step %j", async (step) => {
-  expect(await problemsOf(fileWith(step), "f.json")).toHaveLength(1);
-});
+test.each([{ disconnect: [1, 2] }, { isolate: 1 }, { commit: 1 }, "split 1/2,3", { crash: 1, kill: 2 }])(
+  "a file refuses the step %j",
+  async (step) => {
+    expect(await problemsOf(fileWith(step), "f.json")).toHaveLength(1);
+  },
+);
 
 test("outside steps, crash is a step, but down and crashes are not", async () => {
   expect(formatSteps(await read("servers: 3\nleader: 3\ncrash: 3"))).toBe("fail 3");

@@ -80,22 +80,21 @@ describe("a server that hears the leader, but cannot reach it", () => {
     expect(out).toContain("and S2 never decides on a leader.");
   });
 
-  test.each([
-    { from: 1, to: 3 },
-    { between: [2, 3] },
-    { to: 3 },
-  ])("does not wait for a loss on the unused link %j", async (link) => {
-    const network = { slow: [{ ...link, loss: 0.001 }] };
-    expect(await findEnding({ ...oneWay, network })).toEqual(await findEnding(oneWay));
-  });
+  test.each([{ from: 1, to: 3 }, { between: [2, 3] }, { to: 3 }])(
+    "does not wait for a loss on the unused link %j",
+    async (link) => {
+      const network = { slow: [{ ...link, loss: 0.001 }] };
+      expect(await findEnding({ ...oneWay, network })).toEqual(await findEnding(oneWay));
+    },
+  );
 
-  test.each([
-    { from: 1, to: 2 },
-    { from: 2 },
-  ])("waits for a loss on the link %j, which its votes need", async (link) => {
-    const { events } = await runScenario({ ...oneWay, network: { slow: [{ ...link, loss: 0.01 }] } });
-    expect(events).toContainEqual(expect.objectContaining({ type: "decide", sid: 2, leader: 3 }));
-  });
+  test.each([{ from: 1, to: 2 }, { from: 2 }])(
+    "waits for a loss on the link %j, which its votes need",
+    async (link) => {
+      const { events } = await runScenario({ ...oneWay, network: { slow: [{ ...link, loss: 0.01 }] } });
+      expect(events).toContainEqual(expect.objectContaining({ type: "decide", sid: 2, leader: 3 }));
+    },
+  );
 
   test("does not wait for a link that loses everything", async () => {
     const network = { slow: [{ from: 2, to: 3, loss: 1 }] };

@@ -93,7 +93,7 @@ test("servers that are cut off from every quorum never decide on a leader", prop
   await fc.assert(
     fc.property(shuffled, ({ run: { cluster }, order }) => {
       const groups: number[][] = [];
-      for (let left = [...order]; left.length > 0; ) {
+      for (let left = [...order]; left.length > 0;) {
         const few = pickLessThanQuorum(left, cluster.servers);
         groups.push((few.length > 0 ? few : left.slice(0, 0)).map(({ sid }) => sid));
         left = few.length > 0 ? left.filter((server) => !few.includes(server)) : [];

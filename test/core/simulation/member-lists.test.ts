@@ -57,12 +57,15 @@ test("a split at the end names both leaders and fails the expectation", () => {
 test.each([
   [0, 3],
   [1, 1],
-])("of two leaders, the result names the one with the higher epoch, and then sid: S1 begins in epoch %i", (epoch, leader) => {
-  const steps = [{ start: [1], members: [1] }, { start: [2, 3] }];
-  for (const order of [steps, steps.toReversed()]) {
-    expect(trace({ servers: [{ sid: 1, epoch }, 2, 3], steps: order }).result.leader).toBe(leader);
-  }
-});
+])(
+  "of two leaders, the result names the one with the higher epoch, and then sid: S1 begins in epoch %i",
+  (epoch, leader) => {
+    const steps = [{ start: [1], members: [1] }, { start: [2, 3] }];
+    for (const order of [steps, steps.toReversed()]) {
+      expect(trace({ servers: [{ sid: 1, epoch }, 2, 3], steps: order }).result.leader).toBe(leader);
+    }
+  },
+);
 
 test("an unlisted follower serves, but its acknowledgements never count", () => {
   const write = { write: { n: 1, via: 4 } };

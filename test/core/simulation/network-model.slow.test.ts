@@ -142,22 +142,26 @@ const server = fc.constantFrom(...servers);
 const step = fc.tuple(fc.constantFrom(...(Object.keys(operations) as Name[]), ...common), server, server);
 const memberLists = fc.array(fc.oneof(fc.constant(voters), fc.subarray(voters)), { minLength: 4, maxLength: 4 });
 
-slowTest("after any faults, the same notifications are in flight as with one queue for each pair", property, async () => {
-  const links = Links.of({ network: { ...defaultNetwork, cut: [] }, steps: [] } as unknown as Cluster);
-  const check = (lists: number[][], steps: [Name, number, number][]) => {
-    const network = new Network(servers, voters, defaultNetwork, links);
-    const model = new Model(lists);
-    for (const [a, list] of lists.entries()) network.setVoters(a, list);
-    for (const a of [0, 1, 3]) operations.start(network, model, { a, b: a, id: 0 });
-    for (const [id, [name, a, b]] of steps.entries()) {
-      operations[name](network, model, { a, b, id });
-      const actual = network
-        .inFlight()
-        .flatMap(({ from, to, notification }) => to.map((one) => `${from}>${one}:${notification.vote.leader}`));
-      const expected = model.pairs.flatMap(({ from, to, inFlight }) => inFlight.map((one) => `${from}>${to}:${one}`));
-      expect(actual.sort().join()).toBe(expected.sort().join());
-      expect(network.haveDelivered(a)).toBe(model.toVoters(a).some(({ waits }) => !waits));
-    }
-  };
-  await fc.assert(fc.property(memberLists, fc.array(step, { minLength: 40, maxLength: 40 }), check), runs(100));
-});
+slowTest(
+  "after any faults, the same notifications are in flight as with one queue for each pair",
+  property,
+  async () => {
+    const links = Links.of({ network: { ...defaultNetwork, cut: [] }, steps: [] } as unknown as Cluster);
+    const check = (lists: number[][], steps: [Name, number, number][]) => {
+      const network = new Network(servers, voters, defaultNetwork, links);
+      const model = new Model(lists);
+      for (const [a, list] of lists.entries()) network.setVoters(a, list);
+      for (const a of [0, 1, 3]) operations.start(network, model, { a, b: a, id: 0 });
+      for (const [id, [name, a, b]] of steps.entries()) {
+        operations[name](network, model, { a, b, id });
+        const actual = network
+          .inFlight()
+          .flatMap(({ from, to, notification }) => to.map((one) => `${from}>${one}:${notification.vote.leader}`));
+        const expected = model.pairs.flatMap(({ from, to, inFlight }) => inFlight.map((one) => `${from}>${to}:${one}`));
+        expect(actual.sort().join()).toBe(expected.sort().join());
+        expect(network.haveDelivered(a)).toBe(model.toVoters(a).some(({ waits }) => !waits));
+      }
+    };
+    await fc.assert(fc.property(memberLists, fc.array(step, { minLength: 40, maxLength: 40 }), check), runs(100));
+  },
+);

@@ -53,10 +53,13 @@ test.each<[string, Setting, Story, string | undefined]>([
 test.each([
   [1, true],
   [2, false],
-])("a follower of election %i belongs to the election of an initial leader from election 1: %s", (electionEpoch, belongs) => {
-  const setting = { ...inLogs, leader: 3, servers: [{ electionEpoch: 2 }, {}, { electionEpoch: 1 }] };
-  expect(track(setting, looks(1), decides(1, 3, { electionEpoch })).electionOf(3) !== undefined).toBe(belongs);
-});
+])(
+  "a follower of election %i belongs to the election of an initial leader from election 1: %s",
+  (electionEpoch, belongs) => {
+    const setting = { ...inLogs, leader: 3, servers: [{ electionEpoch: 2 }, {}, { electionEpoch: 1 }] };
+    expect(track(setting, looks(1), decides(1, 3, { electionEpoch })).electionOf(3) !== undefined).toBe(belongs);
+  },
+);
 
 test("the picture of an election stays as it was, apart from each server's next initial vote", () => {
   const before = [started, step({ pause: [2] }), step({ cut: [{ to: 2 }] }), members(1, 3), votes(1, 3), wins(3)];

@@ -348,11 +348,14 @@ describe("service", () => {
   test.each<[string, Story, boolean]>([
     ["has rejoined it", [looks(1), follows(1, 3)], true],
     ["has been silent since its last term", [], false],
-  ])("logs may hide an outage while S2 is away, unless the leader's other follower is heard: it %s", (_, s1, isComplete) => {
-    const reelected = [looks(3, 2), wins(3), follows(2, 3), s1, serves(3)];
-    const away = [state(2, "LOOKING", "leader-lost", { t: 9000 }), follows(2, 3)];
-    expect(timeline({ ...inLogs, ...led }, reelected, away).service.isComplete).toBe(isComplete);
-  });
+  ])(
+    "logs may hide an outage while S2 is away, unless the leader's other follower is heard: it %s",
+    (_, s1, isComplete) => {
+      const reelected = [looks(3, 2), wins(3), follows(2, 3), s1, serves(3)];
+      const away = [state(2, "LOOKING", "leader-lost", { t: 9000 }), follows(2, 3)];
+      expect(timeline({ ...inLogs, ...led }, reelected, away).service.isComplete).toBe(isComplete);
+    },
+  );
 
   test.each<[string, Setting, Story, boolean]>([
     ["no server leads at the end", led, lost, true],

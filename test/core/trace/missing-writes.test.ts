@@ -41,21 +41,15 @@ const lost = await linesOf({
   steps: ["write 2", "fail 1,2,3", "wipe 2,3", "restart 2,3", "restart 1"],
 });
 
-test.each([
-  "step",
-  "phase",
-  "propose",
-  "logged",
-  "commit",
-  "propose logged commit",
-  "synchronization",
-  "broadcast",
-])("a trace with lost writes and without %s has a gap", (names) => {
-  const kept = lost.filter(
-    (line) => !names.split(" ").some((name) => name === line.type || ("phase" in line && name === line.phase)),
-  );
-  expect(findGap(kept)).toHaveProperty("writesBefore");
-});
+test.each(["step", "phase", "propose", "logged", "commit", "propose logged commit", "synchronization", "broadcast"])(
+  "a trace with lost writes and without %s has a gap",
+  (names) => {
+    const kept = lost.filter(
+      (line) => !names.split(" ").some((name) => name === line.type || ("phase" in line && name === line.phase)),
+    );
+    expect(findGap(kept)).toHaveProperty("writesBefore");
+  },
+);
 
 const proposes = { type: "propose", sid: 3, zxid: 5n };
 const logs = (sid: number, more = {}) => ({ type: "logged", sid, leader: 3, zxid: 5n, ...more });

@@ -37,25 +37,29 @@ test("an election that lasts to the end of the logs keeps the present tense", as
 test.each([
   [3, /S2 was elected: .* S2 and S3 were LEADING at the same time\. $/],
   [4, /^In election 4, S3 \(lost its quorum\) looked for a leader\. It found none\. $/],
-])("two leaders, and the failed election of the older one, are told in the past (election %i)", async (number, text) => {
-  expect(await explainElection("../incidents/186-split-brain", number, "--brief")).toMatch(text);
-});
+])(
+  "two leaders, and the failed election of the older one, are told in the past (election %i)",
+  async (number, text) => {
+    expect(await explainElection("../incidents/186-split-brain", number, "--brief")).toMatch(text);
+  },
+);
 
 const recordings = ["paused-leader", "ensemble-restarts", "with-reconfigured-members", "left-behind", "partition"];
 
-test.each(
-  sample(recordings, 1),
-)("each answer for %s names the servers of its row in trace --list", async (recording) => {
-  const list = JSON.parse(await ask("trace", recording, "--list", "--json"));
-  for (const { number, looking, outcome, end } of list.elections ?? list) {
-    const text = await explainElection(recording, number, "--brief");
-    const [whoLooked = "", rest = ""] = text.split("looked for a leader.");
-    const ranges = [...whoLooked.matchAll(/S(\d+)(?: to S(\d+))?/g)];
-    const named = ranges.flatMap(([, from, to = from]) =>
-      [1, 2, 3, 4, 5, 6].filter((sid) => sid >= Number(from) && sid <= Number(to)),
-    );
-    expect(named.sort(), text).toEqual(looking.map(({ sid }: { sid: number }) => sid).sort());
-    if (outcome.leader !== undefined) expect(rest).toContain(`S${outcome.leader}`);
-    if (end !== null) expect(rest).not.toMatch(/S\d+ (?:is|are|leads|has|votes?)\b|There is/);
-  }
-});
+test.each(sample(recordings, 1))(
+  "each answer for %s names the servers of its row in trace --list",
+  async (recording) => {
+    const list = JSON.parse(await ask("trace", recording, "--list", "--json"));
+    for (const { number, looking, outcome, end } of list.elections ?? list) {
+      const text = await explainElection(recording, number, "--brief");
+      const [whoLooked = "", rest = ""] = text.split("looked for a leader.");
+      const ranges = [...whoLooked.matchAll(/S(\d+)(?: to S(\d+))?/g)];
+      const named = ranges.flatMap(([, from, to = from]) =>
+        [1, 2, 3, 4, 5, 6].filter((sid) => sid >= Number(from) && sid <= Number(to)),
+      );
+      expect(named.sort(), text).toEqual(looking.map(({ sid }: { sid: number }) => sid).sort());
+      if (outcome.leader !== undefined) expect(rest).toContain(`S${outcome.leader}`);
+      if (end !== null) expect(rest).not.toMatch(/S\d+ (?:is|are|leads|has|votes?)\b|There is/);
+    }
+  },
+);

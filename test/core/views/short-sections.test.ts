@@ -150,9 +150,12 @@ test.each<[string, string, Ensemble, string]>([
     "S1, S2|not enough votes: a quorum is 3 of 5",
   ],
   ["being down, like all others", "S1 starts; S1 DOWN crash", {}, "S1|down"],
-])("a server that loses by %s gets that reason, with the numbers that all in its line share", (_, script, ensemble, line) => {
-  expect(explain(traceOf(script, ensemble))).toContain(line);
-});
+])(
+  "a server that loses by %s gets that reason, with the numbers that all in its line share",
+  (_, script, ensemble, line) => {
+    expect(explain(traceOf(script, ensemble))).toContain(line);
+  },
+);
 
 test("a short run with a leader has no note on minorities, shortened steps or lost writes", () => {
   expect(explain(traceOf(`${wait}; ${elects}`)).join("\n")).not.toMatch(/minority|shortened|lost/);

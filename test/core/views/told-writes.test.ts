@@ -12,16 +12,15 @@ async function tell(line: string, scenario?: object): Promise<string> {
 
 const sentAgain = "--zxid 10,7,7,8,7 --leader 1 --start 4";
 
-test.each([
-  "simulate",
-  "explain",
-  "explain --full",
-])("%s does not call a write deleted that comes back at once", async (view) => {
-  expect(await tell(`${view} ${sentAgain}`)).not.toMatch(/delete|never had/);
-  expect(await tell(`${view} --zxid 10,7,7,11,7 --leader 1 --start 4`)).toMatch(
-    /deletes the write with zxid 11:|transaction with zxid 11, which leader S1 never had/,
-  );
-});
+test.each(["simulate", "explain", "explain --full"])(
+  "%s does not call a write deleted that comes back at once",
+  async (view) => {
+    expect(await tell(`${view} ${sentAgain}`)).not.toMatch(/delete|never had/);
+    expect(await tell(`${view} --zxid 10,7,7,11,7 --leader 1 --start 4`)).toMatch(
+      /deletes the write with zxid 11:|transaction with zxid 11, which leader S1 never had/,
+    );
+  },
+);
 
 test("the details keep the TRUNC of a write that comes back at once", async () => {
   expect(await tell(`simulate ${sentAgain} --phases`)).toContain("S4 drops the transaction with zxid 8 (TRUNC)");
@@ -47,16 +46,15 @@ const withReach = (before: object, ...after: object[]) => ({
   steps: [{ ...before, for: 10 }, { write: { n: 1, reach: [2, 4, 5] } }, ...after],
 });
 
-test.each([
-  { fail: [5] },
-  { pause: [5] },
-  { partition: [[5]] },
-])("after %j, no view says that S5 gets a write", async (step) => {
-  expect(await tell("simulate -", withReach(step))).toContain("S2, S3 and S4 get 1 write");
-  expect(await tell("simulate - --protocol raft", withReach(step))).toContain("S2, S3 and S4 get 1 write");
-  expect(await tell("explain -", withReach(step))).toContain("only S2 and S4 receive it");
-  expect(await tell("explain - --full", withReach(step))).toContain("only S2 and S4 receive it");
-});
+test.each([{ fail: [5] }, { pause: [5] }, { partition: [[5]] }])(
+  "after %j, no view says that S5 gets a write",
+  async (step) => {
+    expect(await tell("simulate -", withReach(step))).toContain("S2, S3 and S4 get 1 write");
+    expect(await tell("simulate - --protocol raft", withReach(step))).toContain("S2, S3 and S4 get 1 write");
+    expect(await tell("explain -", withReach(step))).toContain("only S2 and S4 receive it");
+    expect(await tell("explain - --full", withReach(step))).toContain("only S2 and S4 receive it");
+  },
+);
 
 test.each([
   [

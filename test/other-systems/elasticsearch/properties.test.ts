@@ -26,14 +26,18 @@ describe("under crashes, pauses and partitions", () => {
 
   // Both sides of a partition notice it within the same time. Pauses are tested separately, because a paused process
   // notices nothing.
-  slowTest("if minimumMasterNodes is a majority, two masters overlap only until the old one notices", property, async () => {
-    await fc.assert(
-      fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
-        expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(maxDetectionMs);
-      }),
-      sampleRuns(250),
-    );
-  });
+  slowTest(
+    "if minimumMasterNodes is a majority, two masters overlap only until the old one notices",
+    property,
+    async () => {
+      await fc.assert(
+        fc.property(clusters({ minimum: "majority", pauses: false }), (cluster) => {
+          expect(longestOverlap(run(cluster))).toBeLessThanOrEqual(maxDetectionMs);
+        }),
+        sampleRuns(250),
+      );
+    },
+  );
 
   slowTest("after all failures end, all nodes follow one master", property, async () => {
     await fc.assert(

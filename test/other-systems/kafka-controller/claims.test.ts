@@ -16,20 +16,19 @@ const failures = [1, 2, 3, 4].flatMap((seed) =>
   ["fail", "pause"].flatMap((kind) => ["12", "23", "134"].map((sids) => ({ seed, kind, sids }))),
 );
 
-test.each(sample(failures))("no stopped broker is said to be live or to take over: %j", async ({
-  seed,
-  kind,
-  sids,
-}) => {
-  const steps = [{ [kind]: [...sids].map(Number) }];
-  const scenario = { servers: 4, leader: 1, "kafka-controller": { partitions: 4 }, network: { seed }, steps };
-  for (const command of ["simulate", "explain", "explain --full"]) {
-    const text = await print(`${command} kafka.json`, scenario);
-    expect(text).toContain("topic-1");
-    expect(text).not.toMatch(new RegExp(`S[${sids}] (replaces|still leads|is the first (live|[^.]* is live))`));
-    expect(text).not.toContain("leader is live");
-  }
-});
+test.each(sample(failures))(
+  "no stopped broker is said to be live or to take over: %j",
+  async ({ seed, kind, sids }) => {
+    const steps = [{ [kind]: [...sids].map(Number) }];
+    const scenario = { servers: 4, leader: 1, "kafka-controller": { partitions: 4 }, network: { seed }, steps };
+    for (const command of ["simulate", "explain", "explain --full"]) {
+      const text = await print(`${command} kafka.json`, scenario);
+      expect(text).toContain("topic-1");
+      expect(text).not.toMatch(new RegExp(`S[${sids}] (replaces|still leads|is the first (live|[^.]* is live))`));
+      expect(text).not.toContain("leader is live");
+    }
+  },
+);
 
 sampleEach([
   ["simulate", "picks S2 as leader, but S2 is not running"],

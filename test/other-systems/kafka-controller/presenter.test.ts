@@ -206,18 +206,18 @@ test("a reassignment to a broker that never started is said to wait for it", asy
 test.each([
   { disk: "wiped", between: [{ wipe: [1] }], losesRecords: true },
   { disk: "kept", between: [], losesRecords: false },
-])("the only replica leads again, and lacks records only after a wipe: disk $disk", async ({
-  between,
-  losesRecords,
-}) => {
-  const scenario = {
-    protocol: "kafka-controller",
-    servers: [1, 2, 3].map((sid) => ({ sid, zxid: 8 })),
-    leader: 2,
-    "kafka-controller": { partitions: [{ name: "o-0", replicas: [1] }] },
-    steps: [{ fail: [1] }, ...between, { restart: [1] }],
-  };
-  const text = (await run(["explain"], { stdin: JSON.stringify(scenario) })).out.replace(/\s+/g, " ");
-  expect(text).toContain("o-0: S1 becomes the leader.");
-  expect(text.includes("S1 lacks 8 committed records")).toBe(losesRecords);
-});
+])(
+  "the only replica leads again, and lacks records only after a wipe: disk $disk",
+  async ({ between, losesRecords }) => {
+    const scenario = {
+      protocol: "kafka-controller",
+      servers: [1, 2, 3].map((sid) => ({ sid, zxid: 8 })),
+      leader: 2,
+      "kafka-controller": { partitions: [{ name: "o-0", replicas: [1] }] },
+      steps: [{ fail: [1] }, ...between, { restart: [1] }],
+    };
+    const text = (await run(["explain"], { stdin: JSON.stringify(scenario) })).out.replace(/\s+/g, " ");
+    expect(text).toContain("o-0: S1 becomes the leader.");
+    expect(text.includes("S1 lacks 8 committed records")).toBe(losesRecords);
+  },
+);

@@ -35,53 +35,57 @@ slowTest("once a run has settled, no server leads without a majority", property,
   expect(stepDowns).toBeGreaterThan(isQuickTier ? 0 : 20);
 });
 
-slowTest("the explanation agrees with the events on who stepped down, was ignored or won a term", property, async () => {
-  const seen = new Set<string>();
-  await fc.assert(
-    fc.property(randomRun(), (random) => {
-      const trace = traceOf(random);
-      const { events } = trace;
-      const statements = presenter.explain(trace).parts.flatMap(({ told }) => told);
-      const { fact: answer } = presenter.explain(trace).answer;
-      if (
-        answer.kind === "leads" &&
-        presenter.short
-          ?.messages("en")
-          .leads?.(answer, () => true)
-          ?.includes("first candidate whose")
-      ) {
-        const won = events.findIndex((event) => event.type === "won" && event.term === answer.term);
-        const step = events.findLastIndex((event, at) => at < won && event.type === "step");
-        const first = events
-          .slice(step)
-          .find((event) => event.type === "candidate" && !answer.behind.includes(event.sid));
-        expect(first).toMatchObject({ sid: answer.leader });
-      }
-      const losses = events.filter((event) => event.type === "state" && event.reason === "no-quorum");
-      expect(statements.filter(({ fact }) => fact.kind === "loses-quorum")).toHaveLength(losses.length);
-      for (const { fact, lines, label } of statements) {
-        const cited = lines.map((line) => events[line - 2]);
-        seen.add(fact.kind);
-        if (fact.kind === "lost-quorum") expect(cited).toMatchObject([{ sid: Number(label), reason: "no-quorum" }]);
-        if (fact.kind === "steps-down") expect(cited[1]).toMatchObject({ sid: fact.sid, reason: "higher-term" });
-        if (fact.kind === "deposed") expect(losses).not.toContainEqual(expect.objectContaining({ term: fact.term }));
-        if (fact.kind === "ignored") {
-          for (const event of cited) expect(event).toMatchObject({ candidate: Number(label), ignored: true });
+slowTest(
+  "the explanation agrees with the events on who stepped down, was ignored or won a term",
+  property,
+  async () => {
+    const seen = new Set<string>();
+    await fc.assert(
+      fc.property(randomRun(), (random) => {
+        const trace = traceOf(random);
+        const { events } = trace;
+        const statements = presenter.explain(trace).parts.flatMap(({ told }) => told);
+        const { fact: answer } = presenter.explain(trace).answer;
+        if (
+          answer.kind === "leads" &&
+          presenter.short
+            ?.messages("en")
+            .leads?.(answer, () => true)
+            ?.includes("first candidate whose")
+        ) {
+          const won = events.findIndex((event) => event.type === "won" && event.term === answer.term);
+          const step = events.findLastIndex((event, at) => at < won && event.type === "step");
+          const first = events
+            .slice(step)
+            .find((event) => event.type === "candidate" && !answer.behind.includes(event.sid));
+          expect(first).toMatchObject({ sid: answer.leader });
         }
-        if (fact.kind === "candidacy" && !fact.pre) {
-          const text = presenter.short?.messages("en").candidacy?.(fact, () => true) ?? "";
-          const hasWinner = events.some((event) => event.type === "won" && event.term === fact.term);
-          if (hasWinner) expect(text).not.toContain("has no winner");
-          if (events.some((event) => event.type === "won" && event.term === fact.term && event.sid === fact.sid)) {
-            expect(`${text} ${presenter.messages("en").candidacy(fact)}`).not.toContain("does not win");
+        const losses = events.filter((event) => event.type === "state" && event.reason === "no-quorum");
+        expect(statements.filter(({ fact }) => fact.kind === "loses-quorum")).toHaveLength(losses.length);
+        for (const { fact, lines, label } of statements) {
+          const cited = lines.map((line) => events[line - 2]);
+          seen.add(fact.kind);
+          if (fact.kind === "lost-quorum") expect(cited).toMatchObject([{ sid: Number(label), reason: "no-quorum" }]);
+          if (fact.kind === "steps-down") expect(cited[1]).toMatchObject({ sid: fact.sid, reason: "higher-term" });
+          if (fact.kind === "deposed") expect(losses).not.toContainEqual(expect.objectContaining({ term: fact.term }));
+          if (fact.kind === "ignored") {
+            for (const event of cited) expect(event).toMatchObject({ candidate: Number(label), ignored: true });
+          }
+          if (fact.kind === "candidacy" && !fact.pre) {
+            const text = presenter.short?.messages("en").candidacy?.(fact, () => true) ?? "";
+            const hasWinner = events.some((event) => event.type === "won" && event.term === fact.term);
+            if (hasWinner) expect(text).not.toContain("has no winner");
+            if (events.some((event) => event.type === "won" && event.term === fact.term && event.sid === fact.sid)) {
+              expect(`${text} ${presenter.messages("en").candidacy(fact)}`).not.toContain("does not win");
+            }
           }
         }
-      }
-    }),
-    sampleRuns(600),
-  );
-  expect([...seen]).toEqual(expect.arrayContaining(["lost-quorum", "steps-down", "deposed", "ignored"]));
-});
+      }),
+      sampleRuns(600),
+    );
+    expect([...seen]).toEqual(expect.arrayContaining(["lost-quorum", "steps-down", "deposed", "ignored"]));
+  },
+);
 
 describe.each([
   {

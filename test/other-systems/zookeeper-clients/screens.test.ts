@@ -20,19 +20,20 @@ test.each(sample(names, 1))("%s has an election table that fits one screen", asy
   }
 });
 
-test.each(
-  sample(names, 1),
-)("%s is explained on one screen, and its first lines are the brief explanation", async (name) => {
-  for (const lang of languages) {
-    const { out } = await run(["explain", name, "--lang", lang]);
-    const brief = await run(["explain", name, "--lang", lang, "--brief"]);
-    const lines = out.trimEnd().split("\n");
-    expect(lines.length).toBeLessThanOrEqual(40);
-    expect(lines.filter((line) => widthOf(line) > 80)).toEqual([]);
-    const answer = out.slice(0, out.indexOf("\n\n"));
-    expect(answer.replaceAll(/\s/g, "")).toBe(brief.out.replaceAll(/\s/g, ""));
-  }
-});
+test.each(sample(names, 1))(
+  "%s is explained on one screen, and its first lines are the brief explanation",
+  async (name) => {
+    for (const lang of languages) {
+      const { out } = await run(["explain", name, "--lang", lang]);
+      const brief = await run(["explain", name, "--lang", lang, "--brief"]);
+      const lines = out.trimEnd().split("\n");
+      expect(lines.length).toBeLessThanOrEqual(40);
+      expect(lines.filter((line) => widthOf(line) > 80)).toEqual([]);
+      const answer = out.slice(0, out.indexOf("\n\n"));
+      expect(answer.replaceAll(/\s/g, "")).toBe(brief.out.replaceAll(/\s/g, ""));
+    }
+  },
+);
 
 test.each(sample(names, 1))("%s: all output names servers in the form S3", async (name) => {
   const texts = await Promise.all(

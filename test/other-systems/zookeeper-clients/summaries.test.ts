@@ -81,10 +81,13 @@ test.each([
   ["only the failed leader has", [], "lost"],
   ["the next leader has", [2], "kept"],
   ["reached a follower but not the next leader", [3], "lost"],
-])("kafka-controller: reports the outcome of a write that %s, and each remaining broker wakes and tries once", async (_, reach, write) => {
-  const steps = [{ write: { n: 2, reach } }, { fail: [1] }];
-  const { summary, events } = await simulateAndExplain("kafka-controller", { servers: 4, steps });
-  // Partition topic-0 goes to the first in-sync replica that is up.
-  expect(events.findLast(({ type }) => type === "partition")).toMatchObject({ was: 1, leader: 2 });
-  expect(summary).toMatchObject({ watches: 3, attempts: { count: 3, unit: "attempt" }, write });
-});
+])(
+  "kafka-controller: reports the outcome of a write that %s, and each remaining broker wakes and tries once",
+  async (_, reach, write) => {
+    const steps = [{ write: { n: 2, reach } }, { fail: [1] }];
+    const { summary, events } = await simulateAndExplain("kafka-controller", { servers: 4, steps });
+    // Partition topic-0 goes to the first in-sync replica that is up.
+    expect(events.findLast(({ type }) => type === "partition")).toMatchObject({ was: 1, leader: 2 });
+    expect(summary).toMatchObject({ watches: 3, attempts: { count: 3, unit: "attempt" }, write });
+  },
+);

@@ -466,18 +466,21 @@ describe("damaged or unsupported archives", () => {
     ["logs.tzst", "28b52ffd", "zstd", "tar --zstd -xf"],
     ["logs.7z", "377abcaf271c", "7z", "7z x"],
     ["logs.rar", "526172211a0701", "rar", "unrar x"],
-  ])("%s is reported with the command that unpacks it, even if it is the only file", async (name, magic, kind, command) => {
-    const cwd = writeTestFolder({ [name]: Buffer.from(magic, "hex") });
-    for (const path of [name, "."]) {
-      const shown = path === "." ? `./${name}` : name;
-      const problem = `this input is compressed with ${kind}, which is not supported; unpack it first: ${command} ${shown}`;
-      expect(await runIn(cwd, ["diagnose", path])).toEqual({
-        code: 2,
-        out: "",
-        err: `zk-elect: ${shown}: ${problem}\n`,
-      });
-    }
-  });
+  ])(
+    "%s is reported with the command that unpacks it, even if it is the only file",
+    async (name, magic, kind, command) => {
+      const cwd = writeTestFolder({ [name]: Buffer.from(magic, "hex") });
+      for (const path of [name, "."]) {
+        const shown = path === "." ? `./${name}` : name;
+        const problem = `this input is compressed with ${kind}, which is not supported; unpack it first: ${command} ${shown}`;
+        expect(await runIn(cwd, ["diagnose", path])).toEqual({
+          code: 2,
+          out: "",
+          err: `zk-elect: ${shown}: ${problem}\n`,
+        });
+      }
+    },
+  );
 
   test("a zip that declares an implausibly large size is rejected before unpacking", async () => {
     const cwd = writeTestFolder({ "a.zip": zipOf([{ name: "zk1.log", text: failingLog, length: 2 ** 31 }]) });

@@ -136,14 +136,17 @@ describe("two observers are added and promoted, and the leader is killed", () =>
       true,
     ],
     ["has not connected to the leader", /Follower sid: 2 /, "07:23:18.500", true],
-  ])("the leader's log shows the role of a running server that is added, or not, if it %s", async (_, unseen, end, inferred) => {
-    const lines = until(end)["zookeeper-1.log"]?.split("\n") ?? [];
-    const changes = await changesIn({
-      "zookeeper-1.log": lines.filter((line) => !line || !unseen.test(line)).join("\n"),
-    });
-    const added = changes.find(({ at }) => at?.endsWith("07:23:12,692"));
-    expect([added?.voters, added?.inferred]).toEqual([[1, 2], inferred]);
-  });
+  ])(
+    "the leader's log shows the role of a running server that is added, or not, if it %s",
+    async (_, unseen, end, inferred) => {
+      const lines = until(end)["zookeeper-1.log"]?.split("\n") ?? [];
+      const changes = await changesIn({
+        "zookeeper-1.log": lines.filter((line) => !line || !unseen.test(line)).join("\n"),
+      });
+      const added = changes.find(({ at }) => at?.endsWith("07:23:12,692"));
+      expect([added?.voters, added?.inferred]).toEqual([[1, 2], inferred]);
+    },
+  );
 
   test.each([
     [1, []],

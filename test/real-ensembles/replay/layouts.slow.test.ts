@@ -95,16 +95,17 @@ describe.each(
   // Select the line prefixes that include a host or container name, which is the only way to tell apart two servers
   // with the same id.
   const named = Object.keys(prefixes).filter((prefix) => /compose|prefix|syslog|journald/.test(prefix));
-  test.each(
-    withIndexes(name === "duplicate-myid" ? named : Object.keys(prefixes)),
-  )("the result is the same with all servers in one stream, after the prefix: %s", async (prefix, at) => {
-    const all = Object.entries(logs).map(([file, text]) => ({ sid: sidOf(file), lines: parseRecordedLog(text) }));
-    const layout = layoutOf(named.includes(prefix) ? pickCyclically(layoutsForPrefixes, at + turn) : "Apache's");
-    const trace = await traceLogs({ "-": interleaveLogs(all, layout, prefixes[prefix] as Prefix) });
-    expect(byServer(trace)).toEqual(byServer(original));
-    expect({ ...trace.header, logs: [] }).toEqual({ ...original.header, logs: [] });
-    expect(trace.result).toEqual(original.result);
-  });
+  test.each(withIndexes(name === "duplicate-myid" ? named : Object.keys(prefixes)))(
+    "the result is the same with all servers in one stream, after the prefix: %s",
+    async (prefix, at) => {
+      const all = Object.entries(logs).map(([file, text]) => ({ sid: sidOf(file), lines: parseRecordedLog(text) }));
+      const layout = layoutOf(named.includes(prefix) ? pickCyclically(layoutsForPrefixes, at + turn) : "Apache's");
+      const trace = await traceLogs({ "-": interleaveLogs(all, layout, prefixes[prefix] as Prefix) });
+      expect(byServer(trace)).toEqual(byServer(original));
+      expect({ ...trace.header, logs: [] }).toEqual({ ...original.header, logs: [] });
+      expect(trace.result).toEqual(original.result);
+    },
+  );
 
   // Skip the recording with a duplicate id, because nothing shows which of the two servers continued in which rolled
   // file.

@@ -78,12 +78,12 @@ test("an observer does not vote, even beside a server that is no member", () => 
   ]);
 });
 
-test.each([
-  { ownLists: new Map([[3, voters(1, 2, 3)]]) },
-  { listAt: () => voters(1, 2, 3) },
-])("a server counts its quorum by its own list (%#)", (lists) => {
-  expect(check(S3.winsWith(1), { ...ofFive, ...lists })).toMatchObject({ decisions: 1, divergences: [] });
-});
+test.each([{ ownLists: new Map([[3, voters(1, 2, 3)]]) }, { listAt: () => voters(1, 2, 3) }])(
+  "a server counts its quorum by its own list (%#)",
+  (lists) => {
+    expect(check(S3.winsWith(1), { ...ofFive, ...lists })).toMatchObject({ decisions: 1, divergences: [] });
+  },
+);
 
 describe("in a handover from S3 to S2", () => {
   const before = [S1.elects(3), S2.elects(3), 5000];
@@ -99,14 +99,14 @@ describe("in a handover from S3 to S2", () => {
     expect(finalStates).toEqual(["FOLLOWING", "LEADING", "FOLLOWING?"]);
   });
 
-  test.each([
-    S1.leaves(),
-    S1.is("LOOKING"),
-  ])("a follower goes through the phases again after a $entry.kind line", (leaves) => {
-    const discovers = S1.enters("FOLLOWING", "discovery");
-    const phases = trace([before, discovers, leaves, discovers, S2.is("LEADING")]).events("phase", 1);
-    expect(phases.map(({ detail }) => detail.leader)).toEqual([3, 2]);
-  });
+  test.each([S1.leaves(), S1.is("LOOKING")])(
+    "a follower goes through the phases again after a $entry.kind line",
+    (leaves) => {
+      const discovers = S1.enters("FOLLOWING", "discovery");
+      const phases = trace([before, discovers, leaves, discovers, S2.is("LEADING")]).events("phase", 1);
+      expect(phases.map(({ detail }) => detail.leader)).toEqual([3, 2]);
+    },
+  );
 
   test("a follower without a log keeps running", () => {
     const script = [S2.joins(3, 1), S2.is("LEADING")];
@@ -119,12 +119,12 @@ describe("in a handover from S3 to S2", () => {
     expect(trace([script, S3.is("FOLLOWING")]).result.servers[2]).toMatchObject({ state: "FOLLOWING", leader: 2 });
   });
 
-  test.each([
-    { script: S1.exits() },
-    { script: S1.looks() },
-  ])("a server that has left keeps its last leader ($script.entry.kind)", ({ script }) => {
-    expect(trace([before, script, S2.is("LEADING"), S1.exits()]).result.servers[0]?.leader).toBe(3);
-  });
+  test.each([{ script: S1.exits() }, { script: S1.looks() }])(
+    "a server that has left keeps its last leader ($script.entry.kind)",
+    ({ script }) => {
+      expect(trace([before, script, S2.is("LEADING"), S1.exits()]).result.servers[0]?.leader).toBe(3);
+    },
+  );
 });
 
 test("a follower that becomes an observer keeps its leader, and that is no handover", () => {

@@ -71,14 +71,13 @@ sampleEach<[string, Script, string]>([
   expect(trace(script).statesOf(1)).toBe(states);
 });
 
-test.each([
-  S1.is("FOLLOWING"),
-  S1.enters("FOLLOWING", null),
-  S1.hears(3, 3, asFollower),
-])("a server decides at the first vote that shows its role, before a $entry.kind line", (next) => {
-  const script = [S1.votes(), S1.adopts(3), 300, S1.hears(2, 3, asFollower), next, S1.hears(2, 3)];
-  expect(trace(script).events("decide", 1)).toMatchObject([{ t: 300 }]);
-});
+test.each([S1.is("FOLLOWING"), S1.enters("FOLLOWING", null), S1.hears(3, 3, asFollower)])(
+  "a server decides at the first vote that shows its role, before a $entry.kind line",
+  (next) => {
+    const script = [S1.votes(), S1.adopts(3), 300, S1.hears(2, 3, asFollower), next, S1.hears(2, 3)];
+    expect(trace(script).events("decide", 1)).toMatchObject([{ t: 300 }]);
+  },
+);
 
 test("an exit has the election epoch of the server", () => {
   expect(

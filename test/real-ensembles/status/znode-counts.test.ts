@@ -67,16 +67,16 @@ test.each<[string, Answer[], number]>([
   expect(await ask(withThird(...answers))).toMatchObject({ code: 0, notes: [], asked });
 });
 
-test.each([
-  [[]],
-  [["--without", "zk1"]],
-])("--wait does not wait until a write hides the difference, with %j", async (flags) => {
-  const hosts = withThird([18], [18], [19, "0x200000005"]);
-  expect(await ask(hosts, "--wait", "60", ...flags)).toMatchObject({
-    code: 1,
-    err: expect.stringContaining("Not waiting, because the servers have different znodes."),
-  });
-});
+test.each([[[]], [["--without", "zk1"]]])(
+  "--wait does not wait until a write hides the difference, with %j",
+  async (flags) => {
+    const hosts = withThird([18], [18], [19, "0x200000005"]);
+    expect(await ask(hosts, "--wait", "60", ...flags)).toMatchObject({
+      code: 1,
+      err: expect.stringContaining("Not waiting, because the servers have different znodes."),
+    });
+  },
+);
 
 test.each([
   [10, 0],

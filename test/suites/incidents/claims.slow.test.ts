@@ -29,13 +29,13 @@ test.each(["intact", "aged", "no-cfg"])("as %s, a healed split brain comes first
   expect(text).toContain("S2 leads");
 });
 
-test.each([
-  "without-1",
-  "without-3",
-])("as %s, no outage is claimed while the older of two leaders served", async (kind) => {
-  const { incidents } = await diagnoseRun("186-split-brain", kind);
-  expect(incidents.filter((one) => one.kind === "outage")).toEqual([]);
-});
+test.each(["without-1", "without-3"])(
+  "as %s, no outage is claimed while the older of two leaders served",
+  async (kind) => {
+    const { incidents } = await diagnoseRun("186-split-brain", kind);
+    expect(incidents.filter((one) => one.kind === "outage")).toEqual([]);
+  },
+);
 
 test("of two servers that lost the same writes, only the one with more data is restored", async () => {
   const { findings } = await diagnoseRun("186-split-brain");

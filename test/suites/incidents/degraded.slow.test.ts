@@ -31,12 +31,13 @@ async function gradeAll(kind: string): Promise<string[][]> {
 // runs.slow.test.ts has the other kinds.
 const isDegraded = (kind: string) => !/^(intact|no-cfg|without-\d)$/.test(kind);
 
-test.each(
-  [...groups.complete, ...groups.lossy].filter(isDegraded),
-)("as %s, nothing is false, and at most one run in twenty has something missed", async (kind) => {
-  const tries = await gradeAll(kind);
-  const faults = tries.flat();
-  expect(tries.length).toBeGreaterThan(10);
-  expect(faults.filter((fault) => fault.startsWith("FALSE"))).toEqual([]);
-  expect(faults.length, faults.join("\n")).toBeLessThanOrEqual(tries.length / 20);
-});
+test.each([...groups.complete, ...groups.lossy].filter(isDegraded))(
+  "as %s, nothing is false, and at most one run in twenty has something missed",
+  async (kind) => {
+    const tries = await gradeAll(kind);
+    const faults = tries.flat();
+    expect(tries.length).toBeGreaterThan(10);
+    expect(faults.filter((fault) => fault.startsWith("FALSE"))).toEqual([]);
+    expect(faults.length, faults.join("\n")).toBeLessThanOrEqual(tries.length / 20);
+  },
+);

@@ -25,12 +25,12 @@ describe.each(sample(readdirSync(root).sort(), 4))("%s", (name) => {
     expect([1, 4]).toContain(code);
   });
 
-  test.each([
-    "no-cfg",
-    ...sids.map((sid) => `without-${sid}`),
-  ])("as %s, nothing that is said is false", async (kind) => {
-    expect((await grade(run, kind, library)) ?? []).toEqual([]);
-  });
+  test.each(["no-cfg", ...sids.map((sid) => `without-${sid}`)])(
+    "as %s, nothing that is said is false",
+    async (kind) => {
+      expect((await grade(run, kind, library)) ?? []).toEqual([]);
+    },
+  );
 });
 
 test.each([

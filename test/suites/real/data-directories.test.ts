@@ -234,32 +234,32 @@ test("the printed choice keeps the writes that an empty snapshot hides", async (
   await expectNoFurtherRepair(deployment);
 });
 
-test.each([
-  "stale",
-  "empty",
-])("the printed rescue keeps the writes that two %s servers with a higher epoch lack", async (state) => {
-  const deployment = await Deployment.create(3);
-  await deployment.serve([1, 2]);
-  const old = await deployment.write(2, "old");
-  const backup = deployment.copyData(1);
-  const recent = await deployment.write(2, "recent", 9);
-  await deployment.stop();
-  deployment.removeData([1]);
-  if (state === "stale") for (const sid of [1, 3]) deployment.replaceData(sid, backup);
-  // Empty servers begin again with epoch 1.
-  for (let count = state === "stale" ? 1 : 2; count > 0; count--) {
-    await deployment.serve([1, 3]);
+test.each(["stale", "empty"])(
+  "the printed rescue keeps the writes that two %s servers with a higher epoch lack",
+  async (state) => {
+    const deployment = await Deployment.create(3);
+    await deployment.serve([1, 2]);
+    const old = await deployment.write(2, "old");
+    const backup = deployment.copyData(1);
+    const recent = await deployment.write(2, "recent", 9);
     await deployment.stop();
-  }
+    deployment.removeData([1]);
+    if (state === "stale") for (const sid of [1, 3]) deployment.replaceData(sid, backup);
+    // Empty servers begin again with epoch 1.
+    for (let count = state === "stale" ? 1 : 2; count > 0; count--) {
+      await deployment.serve([1, 3]);
+      await deployment.stop();
+    }
 
-  const { findings } = JSON.parse(await runOnDisks(deployment, "diagnose"));
-  expect(findings).toContainEqual(expect.objectContaining({ kind: "newest-data", severity: "warning" }));
-  const text = await runOnDisks(deployment, "explain", ["--brief"]);
-  expect(text).toMatch(/^Do not start the servers yet\..* the saved folders of S2 /);
-  await followSteps(deployment, text);
-  for (const sid of deployment.sids) expect(await deployment.readTree(sid)).toEqual({ ...old, ...recent });
-  await expectNoFurtherRepair(deployment);
-});
+    const { findings } = JSON.parse(await runOnDisks(deployment, "diagnose"));
+    expect(findings).toContainEqual(expect.objectContaining({ kind: "newest-data", severity: "warning" }));
+    const text = await runOnDisks(deployment, "explain", ["--brief"]);
+    expect(text).toMatch(/^Do not start the servers yet\..* the saved folders of S2 /);
+    await followSteps(deployment, text);
+    for (const sid of deployment.sids) expect(await deployment.readTree(sid)).toEqual({ ...old, ...recent });
+    await expectNoFurtherRepair(deployment);
+  },
+);
 
 test("sides that reused zxids stay different after joining, and the printed steps give all servers the chosen side", async () => {
   const deployment = await Deployment.create(3);

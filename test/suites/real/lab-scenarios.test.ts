@@ -51,7 +51,8 @@ test.each<[string, number, Record<number, string>]>([
   ["partition", 5, { 1: z9, 2: z9, 3: z8, 4: z8, 5: z8 }],
   ["paused-leader", 4, { 1: z8, 2: z8, 3: z8, 4: z8, 5: z8 }],
 ])("real servers vote with the zxids of %s, and agree with the model", (name, leader, firstVotes) =>
-  checkScenario(`${name} --keep ${join(createTestFolder(), "kept")}`, leader, firstVotes));
+  checkScenario(`${name} --keep ${join(createTestFolder(), "kept")}`, leader, firstVotes),
+);
 
 test("two labs run at once", async () => {
   await Promise.all([

@@ -135,13 +135,12 @@ test("if the default walks find no violation, the search is complete", () => {
   expect([result.walks, result.bounds.slow]).toEqual([undefined, undefined]);
 });
 
-test.each<CheckOptions>([
-  { states: 10 },
-  { slow: 0 },
-  { wait: "any", states: 10 },
-])("with %j, no walks come first", (options) => {
-  expect(check({ servers: 5 }, options).walks).toBeUndefined();
-});
+test.each<CheckOptions>([{ states: 10 }, { slow: 0 }, { wait: "any", states: 10 }])(
+  "with %j, no walks come first",
+  (options) => {
+    expect(check({ servers: 5 }, options).walks).toBeUndefined();
+  },
+);
 
 slowTest("the runs of random walks are shortened, for three servers to the shortest", () => {
   expect(check({ servers: 3 }, { walks: 100 }).violations.map(({ steps }) => steps)).toEqual([4, 9]);

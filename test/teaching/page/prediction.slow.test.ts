@@ -100,25 +100,23 @@ function pickChange({ scenes, sids }: Animation, random: () => number): Change {
 const walksPerScenario = 4;
 const changesPerWalk = 3;
 
-test.each([
-  ...zooKeeperScenarios,
-  "grow-badly",
-  "grow-leader-crashes",
-  "grow-one-at-a-time",
-])("in %s and its changed runs, each answer follows from its question, and all languages have the same scenes", (name) => {
-  const random = createSeededRandom(name.length);
-  const original = runOnPage(name);
-  checkRun(original);
-  for (let walk = 0; walk < walksPerScenario; walk++) {
-    let run = original;
-    for (let step = 0; step < changesPerWalk; step++) {
-      const changes = formatChanges(addChange(run.changes, pickChange(run.animation("en"), random)));
-      run = runOnPage(name, changes);
-      expect(run.skipped, changes).toBeUndefined();
-      checkRun(run);
+test.each([...zooKeeperScenarios, "grow-badly", "grow-leader-crashes", "grow-one-at-a-time"])(
+  "in %s and its changed runs, each answer follows from its question, and all languages have the same scenes",
+  (name) => {
+    const random = createSeededRandom(name.length);
+    const original = runOnPage(name);
+    checkRun(original);
+    for (let walk = 0; walk < walksPerScenario; walk++) {
+      let run = original;
+      for (let step = 0; step < changesPerWalk; step++) {
+        const changes = formatChanges(addChange(run.changes, pickChange(run.animation("en"), random)));
+        run = runOnPage(name, changes);
+        expect(run.skipped, changes).toBeUndefined();
+        checkRun(run);
+      }
     }
-  }
-});
+  },
+);
 
 test("the default scenario has a question for each change of a vote, the rejection and the winner", () => {
   expect(checkRun(runOnPage("five-server-restart"))).toBe(4);

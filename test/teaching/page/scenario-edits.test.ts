@@ -29,33 +29,34 @@ function offeredChange({ presence = [], moment }: Scene, sids: readonly number[]
   return changes[choice % changes.length] as Change;
 }
 
-test.each(
-  sample(zooKeeperScenarios, 1),
-)("a change in any scene of %s keeps the earlier events and happens in the millisecond shown", (name) => {
-  const original = runOnPage(name);
-  const { scenes, columns } = original.animation("en");
-  const sids = columns.map((column) => Number(column.slice(1)));
-  const before = traceOf(original);
-  const visible = (lines: readonly JsonLine[]) => lines.filter(({ type }) => type === "state" || type === "vote");
-  scenes.forEach((scene, index) => {
-    const change = offeredChange(scene, sids, index * 7);
-    const where = `scene ${index + 1}, ${formatChanges([change])}`;
-    const changed = runOnPage(name, formatChanges([change]));
-    expect(changed.changes, where).toHaveLength(1);
-    const after = traceOf(changed);
-    const inserted = after.findIndex(({ type, index: step }) => type === "step" && step === scene.moment?.steps);
-    const shownLines = before.slice(0, Math.max(...scene.cells.map(({ line = 1 }) => line)));
-    const [shown, past] = [visible(shownLines), visible(after.slice(0, inserted))];
-    expect(past.slice(0, shown.length), where).toEqual(shown);
-    // A scenario step cannot begin in the middle of a millisecond, so the remaining events of that millisecond still
-    // happen.
-    const lastMs = shownLines.findLast(({ type }) => ["step", "state", "vote", "phase"].includes(type))?.t;
-    expect(
-      past.slice(shown.length).filter(({ t }) => t !== lastMs),
-      where,
-    ).toEqual([]);
-  });
-});
+test.each(sample(zooKeeperScenarios, 1))(
+  "a change in any scene of %s keeps the earlier events and happens in the millisecond shown",
+  (name) => {
+    const original = runOnPage(name);
+    const { scenes, columns } = original.animation("en");
+    const sids = columns.map((column) => Number(column.slice(1)));
+    const before = traceOf(original);
+    const visible = (lines: readonly JsonLine[]) => lines.filter(({ type }) => type === "state" || type === "vote");
+    scenes.forEach((scene, index) => {
+      const change = offeredChange(scene, sids, index * 7);
+      const where = `scene ${index + 1}, ${formatChanges([change])}`;
+      const changed = runOnPage(name, formatChanges([change]));
+      expect(changed.changes, where).toHaveLength(1);
+      const after = traceOf(changed);
+      const inserted = after.findIndex(({ type, index: step }) => type === "step" && step === scene.moment?.steps);
+      const shownLines = before.slice(0, Math.max(...scene.cells.map(({ line = 1 }) => line)));
+      const [shown, past] = [visible(shownLines), visible(after.slice(0, inserted))];
+      expect(past.slice(0, shown.length), where).toEqual(shown);
+      // A scenario step cannot begin in the middle of a millisecond, so the remaining events of that millisecond still
+      // happen.
+      const lastMs = shownLines.findLast(({ type }) => ["step", "state", "vote", "phase"].includes(type))?.t;
+      expect(
+        past.slice(shown.length).filter(({ t }) => t !== lastMs),
+        where,
+      ).toEqual([]);
+    });
+  },
+);
 
 slowTest("the YAML of a changed run gives the same trace in simulate", async () => {
   for (const name of zooKeeperScenarios) {
@@ -125,14 +126,17 @@ test("the page continues at the new step after a change, and returns to its mome
 test.each([
   ["8,-,8", "--fail 3", "fail-3@1", "The zxid of S2 is not given, but decides the election"],
   ["1:9,1:8,2:1", "--write 1", "write@1", "S1 has zxid 1:9 and S2 has zxid 1:8"],
-])("with the zxids %s, the page refuses %s for the reason of the command line", async (zxids, flags, changes, start) => {
-  const servers = zxids.split(",").map((zxid, index) => ({ sid: index + 1, zxid: Number(zxid) || zxid }));
-  const changed = runOnPage({ servers, leader: 3, steps: [{ wait: 1 }] }, changes);
-  const reason = changed.refusal?.("en") ?? "";
-  expect([changed.changes, reason]).toEqual([[], expect.stringContaining(start)]);
-  const { code, err } = await run(`simulate --zxid ${zxids} --leader 3 ${flags}`.split(" "));
-  expect([code, err]).toEqual([2, expect.stringContaining(reason.slice(1, -1))]);
-});
+])(
+  "with the zxids %s, the page refuses %s for the reason of the command line",
+  async (zxids, flags, changes, start) => {
+    const servers = zxids.split(",").map((zxid, index) => ({ sid: index + 1, zxid: Number(zxid) || zxid }));
+    const changed = runOnPage({ servers, leader: 3, steps: [{ wait: 1 }] }, changes);
+    const reason = changed.refusal?.("en") ?? "";
+    expect([changed.changes, reason]).toEqual([[], expect.stringContaining(start)]);
+    const { code, err } = await run(`simulate --zxid ${zxids} --leader 3 ${flags}`.split(" "));
+    expect([code, err]).toEqual([2, expect.stringContaining(reason.slice(1, -1))]);
+  },
+);
 
 test("of two writes without S4, the second has a note that S4 gets the first, and neither a caption on votes", () => {
   const { animation, changes } = runOnPage("five-server-cold-start", "write-4@5,write-4@6");

@@ -9,33 +9,34 @@ const scenesOf = (scenario: string | object, changes = "") => runOnPage(scenario
 const flightsOf = (scene: Scene | undefined) =>
   scene?.flights?.map(({ from, to, fate }) => `${from + 1}>${to + 1} ${fate}`).sort();
 
-test.each(
-  zooKeeperScenarios,
-)("every vote that arrives in the animation of %s is in the trace, with the same outcome", (name) => {
-  const page = runOnPage(name);
-  const { scenes, columns } = page.animation("en");
-  const trace = traceOf(page);
-  const proofs: Record<string, (line: JsonLine) => boolean> = {
-    sent: ({ type }) => type === "send",
-    adopted: ({ outcome }) => outcome === "adopted",
-    rejected: ({ outcome, by }) => outcome === "kept" && by !== "equal",
-    counted: ({ outcome, by }) => outcome === "kept" && by === "equal",
-    reply: ({ type, state }) => type === "receive" && state !== "LOOKING",
-  };
-  const notVotes = ["lost", "copied", "synchronizes"];
-  for (const { flights = [], caption } of scenes) {
-    for (const { from, to, fate, short } of flights.filter((flight) => !notVotes.includes(flight.fate))) {
-      const onLink = trace.filter((line) => {
-        const ends = line.type === "send" ? [line.sid, line.to] : [line.from, line.sid];
-        return `S${ends[0]} S${ends[1]} ${line.vote?.leader}` === `${columns[from]} ${columns[to]} ${short}`;
-      });
-      expect(
-        onLink.some((line) => proofs[fate]?.(line)),
-        `${caption} ${columns[from]}>${columns[to]} ${fate}`,
-      ).toBe(true);
+test.each(zooKeeperScenarios)(
+  "every vote that arrives in the animation of %s is in the trace, with the same outcome",
+  (name) => {
+    const page = runOnPage(name);
+    const { scenes, columns } = page.animation("en");
+    const trace = traceOf(page);
+    const proofs: Record<string, (line: JsonLine) => boolean> = {
+      sent: ({ type }) => type === "send",
+      adopted: ({ outcome }) => outcome === "adopted",
+      rejected: ({ outcome, by }) => outcome === "kept" && by !== "equal",
+      counted: ({ outcome, by }) => outcome === "kept" && by === "equal",
+      reply: ({ type, state }) => type === "receive" && state !== "LOOKING",
+    };
+    const notVotes = ["lost", "copied", "synchronizes"];
+    for (const { flights = [], caption } of scenes) {
+      for (const { from, to, fate, short } of flights.filter((flight) => !notVotes.includes(flight.fate))) {
+        const onLink = trace.filter((line) => {
+          const ends = line.type === "send" ? [line.sid, line.to] : [line.from, line.sid];
+          return `S${ends[0]} S${ends[1]} ${line.vote?.leader}` === `${columns[from]} ${columns[to]} ${short}`;
+        });
+        expect(
+          onLink.some((line) => proofs[fate]?.(line)),
+          `${caption} ${columns[from]}>${columns[to]} ${fate}`,
+        ).toBe(true);
+      }
     }
-  }
-});
+  },
+);
 
 test("the default scenario shows votes being sent, rejected, adopted and counted", () => {
   expect(scenesOf("five-server-restart").slice(3, 8).map(flightsOf)).toEqual([

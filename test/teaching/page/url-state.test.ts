@@ -7,7 +7,8 @@ test.each([
   "#show=3&scene=5&server=4&lang=zh-CN",
   "#changes=zxid-4-1:9,cut-1-2@2-1ms,heal@3&scene=2",
 ])("the URL fragment %s is unchanged after parsing and formatting", (fragment) =>
-  expect(formatAddress(parseAddress(fragment))).toBe(fragment));
+  expect(formatAddress(parseAddress(fragment))).toBe(fragment),
+);
 
 test.each([
   ["#show=3&screen=2&changes=fail-3@0&scene=2&part=exercise", undefined],
@@ -36,6 +37,9 @@ test.each([
   [undefined, "zh-TW", ["en-US"], "zh-TW"],
   ["en", "zh-CN", ["zh-CN"], "en"],
   ["klingon", "en", ["zh"], "zh-CN"],
-])("with lang=%s, a page written in %s and the preferences %j, the language is %s", (named, written, preferred, chosen) => {
-  expect(chooseLanguage(named, written, preferred)).toBe(chosen);
-});
+])(
+  "with lang=%s, a page written in %s and the preferences %j, the language is %s",
+  (named, written, preferred, chosen) => {
+    expect(chooseLanguage(named, written, preferred)).toBe(chosen);
+  },
+);

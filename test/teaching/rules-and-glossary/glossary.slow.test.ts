@@ -56,13 +56,12 @@ test.each(Object.entries(synonymsByTerm))("%s is found by every name", async (id
   }
 });
 
-test.each([
-  "epoch",
-  "What is an epoch?",
-  "什么是纪元",
-])("%s gets the definition before the four kinds", async (phrase) => {
-  expect((await run(["rules", phrase])).out).toMatch(/^epoch\n +one leader's time in office.*Four kinds of epoch/s);
-});
+test.each(["epoch", "What is an epoch?", "什么是纪元"])(
+  "%s gets the definition before the four kinds",
+  async (phrase) => {
+    expect((await run(["rules", phrase])).out).toMatch(/^epoch\n +one leader's time in office.*Four kinds of epoch/s);
+  },
+);
 
 test.each(["届数", "屆數", "紀元", "任期編號", "週期"])("%s is another word for epoch", async (name) => {
   expect((await run(["rules", name])).out).toBe((await run(["rules", "epoch"])).out);

@@ -89,15 +89,16 @@ test.each([
   expect((await run(argv.slice(1))).out).toContain(shown);
 });
 
-test.each(
-  languages,
-)("local sessions are advised only with the setting that allows ephemeral znodes, in %s", async (language) => {
-  const { questions } = await readRulesJson(language);
-  const advising = questions.filter(({ answer }) => answer.includes("localSessionsEnabled"));
-  expect(advising).toMatchObject([
-    { id: "minority-reads", answer: expect.stringContaining("localSessionsUpgradingEnabled=true") },
-  ]);
-});
+test.each(languages)(
+  "local sessions are advised only with the setting that allows ephemeral znodes, in %s",
+  async (language) => {
+    const { questions } = await readRulesJson(language);
+    const advising = questions.filter(({ answer }) => answer.includes("localSessionsEnabled"));
+    expect(advising).toMatchObject([
+      { id: "minority-reads", answer: expect.stringContaining("localSessionsUpgradingEnabled=true") },
+    ]);
+  },
+);
 
 test.each([
   ["rules -f table", '--format: unknown format "table"; known: text, markdown, json, document'],

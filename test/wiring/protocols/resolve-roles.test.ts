@@ -278,15 +278,13 @@ describe("a role in the library", () => {
   });
 });
 
-test.each([
-  "--fail leader,4",
-  "--pause leader,4",
-  "--partition leader/4",
-  "--stop leader --start leader,4",
-])("%s among three servers names the unknown sid", async (flags) => {
-  const { code, err } = await runLine(`simulate --servers 3 ${flags}`);
-  expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("server 4") });
-});
+test.each(["--fail leader,4", "--pause leader,4", "--partition leader/4", "--stop leader --start leader,4"])(
+  "%s among three servers names the unknown sid",
+  async (flags) => {
+    const { code, err } = await runLine(`simulate --servers 3 ${flags}`);
+    expect({ code, err }).toEqual({ code: 2, err: expect.stringContaining("server 4") });
+  },
+);
 
 test("simulateProtocol crashes the leader of the protocol that it runs", async () => {
   const scenario = { servers: 5, steps: [{ fail: "leader" }] };

@@ -290,12 +290,7 @@ interface ListEntry {
 
 /** The reason why a Docker image cannot use the server list in an environment variable such as ZOO_SERVERS. */
 type ListProblem =
-  | "list-format"
-  | "bare-addresses"
-  | "client-port-suffix"
-  | "empty-entry"
-  | "several-lines"
-  | "line-break";
+  "list-format" | "bare-addresses" | "client-port-suffix" | "empty-entry" | "several-lines" | "line-break";
 
 interface ServerList {
   /** Empty if a placeholder makes the list unreadable. */

@@ -8,9 +8,7 @@ export type StateMeaning =
 
 /** `no-vote` is the `-` in a row of zxids or epochs. */
 export type CellMeaning =
-  | StateMeaning
-  | { readonly kind: "zxid"; readonly zxid: bigint }
-  | { readonly kind: "no-vote" };
+  StateMeaning | { readonly kind: "zxid"; readonly zxid: bigint } | { readonly kind: "no-vote" };
 
 /** A part of the votes column: `S2: 3`, `1 each`, `rest 1 each`, `…`, `✔`, or the servers in `S1 S4 S5 ✔`. */
 export type CountSymbol =

@@ -77,7 +77,7 @@ export class NameResolver {
   resolve(text: string, isName: (found: string, at: number) => boolean = () => true): string {
     if (!this.hasNames) return text;
     let resolved = "";
-    for (let at = 0; at < text.length; ) {
+    for (let at = 0; at < text.length;) {
       const found = this.#findNameAt(text, at);
       const server = found && isName(found.name, at) ? found : undefined;
       resolved += server ? this.#refer(server) : text[at];

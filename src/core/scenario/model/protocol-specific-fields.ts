@@ -30,13 +30,7 @@ export interface StepCommand {
 }
 
 export type IgnorableField =
-  | keyof Cluster
-  | keyof Server
-  | keyof Timing
-  | keyof Network
-  | Action["kind"]
-  | "at"
-  | "observer";
+  keyof Cluster | keyof Server | keyof Timing | keyof Network | Action["kind"] | "at" | "observer";
 
 export const zookeeperOnlyFields: readonly IgnorableField[] = [
   "electionEpoch",

@@ -19,7 +19,7 @@ export const headBytes = 1 << 16;
 export async function readFileHead(chunks: AsyncIterable<Uint8Array>): Promise<FileHead> {
   const iterator = chunks[Symbol.asyncIterator]();
   const first: Uint8Array[] = [];
-  for (let bytes = 0; bytes < headBytes; ) {
+  for (let bytes = 0; bytes < headBytes;) {
     const next = await iterator.next();
     if (next.done) break;
     bytes += next.value.length;

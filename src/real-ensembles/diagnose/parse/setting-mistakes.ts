@@ -5,12 +5,7 @@
  * - `joined-addresses`: a list meant for ZOOKEEPER_SERVERS, but with prefixes or commas
  */
 export type ServerLineMistake =
-  | "secure-port"
-  | "bare-ipv6"
-  | "joined-lines"
-  | "joined-addresses"
-  | "not-ascii"
-  | "other";
+  "secure-port" | "bare-ipv6" | "joined-lines" | "joined-addresses" | "not-ascii" | "other";
 
 export function classifyServerLine(line: { value: string; bare?: boolean; needsRelease?: string }): ServerLineMistake {
   const { value, bare, needsRelease } = line;

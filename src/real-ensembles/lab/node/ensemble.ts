@@ -289,7 +289,7 @@ export class Ensemble {
 
   /** Waits for `ms`, which may be Infinity. Throws if `dispose` is called in the meantime. */
   async sleep(ms: number): Promise<void> {
-    for (const end = performance.now() + ms; performance.now() < end; ) {
+    for (const end = performance.now() + ms; performance.now() < end;) {
       this.#options.onWait?.();
       // The time can run out during `onWait`, and newer versions of Node.js warn of a negative delay.
       await sleep(Math.max(0, Math.min(end - performance.now(), 200)));

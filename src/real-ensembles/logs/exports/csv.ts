@@ -55,7 +55,7 @@ function rowsIn(text: string, separator: string): Row[] {
   let cells: string[] = [];
   let line = 1;
   let number = 1;
-  for (let at = 0; at <= text.length; ) {
+  for (let at = 0; at <= text.length;) {
     let cell = "";
     if (text[at] === '"') {
       const end = endOfQuote(text, at + 1);

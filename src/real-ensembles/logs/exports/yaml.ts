@@ -28,7 +28,7 @@ export function parseYamlExport(text: string): ExportedRecords | undefined {
   };
   const path: { readonly indent: number; readonly name: string }[] = [];
   let recordIndent = Number.POSITIVE_INFINITY;
-  for (let at = 0; at < lines.length; ) {
+  for (let at = 0; at < lines.length;) {
     const line = lines[at] ?? "";
     const match = key.exec(line);
     if (/^---/.test(line)) {

@@ -12,16 +12,7 @@ import { outOfOrderMs } from "./timed-record.ts";
  * - `gone`: a peer failed to reach it, or its leader lost it, and nothing shows it at work afterwards
  */
 export type RecordedState =
-  | "starting"
-  | "looking"
-  | "synchronizing"
-  | "serving"
-  | "running"
-  | "down"
-  | "silent"
-  | "cut-off"
-  | "gone"
-  | "unknown";
+  "starting" | "looking" | "synchronizing" | "serving" | "running" | "down" | "silent" | "cut-off" | "gone" | "unknown";
 
 /** A state lasts until the server's next change. */
 export interface StateChange {

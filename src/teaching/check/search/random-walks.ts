@@ -14,7 +14,7 @@ export function walkRandomly(
   let model = createModel();
   let edges = 0;
   let depth = 0;
-  for (let done = 0; done < walks; ) {
+  for (let done = 0; done < walks;) {
     try {
       const steps = walkOnce(model, random, paths);
       edges += steps;
@@ -36,7 +36,7 @@ function walkOnce(model: Model, random: () => number, paths: Map<number, readonl
   const path: number[] = [];
   let labelsSeen = 0;
   // Try the actions in random order, and take the first that is possible.
-  for (let untried = actions.length; untried > 0; ) {
+  for (let untried = actions.length; untried > 0;) {
     const at = Math.floor(random() * untried--);
     const action = actions[at] as number;
     actions[at] = actions[untried] as number;

@@ -11,7 +11,7 @@ export function shortenPath(model: Model, path: readonly number[], label: number
     best = replay(model, rest, label) ?? best;
   };
   try {
-    for (let before = Number.POSITIVE_INFINITY; best.length < before; ) {
+    for (let before = Number.POSITIVE_INFINITY; best.length < before;) {
       before = best.length;
       // The next repetition of an action can take the place of a removed one, so first remove them all together.
       for (const removed of new Set(best)) tryWithout((action) => action === removed);

@@ -15,13 +15,7 @@ import type { ServerSnapshot } from "./reference-model.ts";
 
 /** An entry of the explanation that is about one received notification. */
 export type ReceivedVoteFact =
-  | VoteChangedFact
-  | ElectionJoinedFact
-  | VoteLostFact
-  | AgreedFact
-  | OlderElectionFact
-  | NotCountedFact
-  | ReportedFact;
+  VoteChangedFact | ElectionJoinedFact | VoteLostFact | AgreedFact | OlderElectionFact | NotCountedFact | ReportedFact;
 
 /** Returns the `receive` event of the notification that an explanation entry is about. */
 export function findReceiveEvent(fact: ReceivedVoteFact, { reading }: SectionContext): NumberedEvent<"receive"> {

@@ -42,22 +42,23 @@ function findSingleChange(cluster: Cluster, sid: number): string | undefined {
 
 const orders = [...permute([1, 2, 3]), ...permute([1, 2, 3, 4, 5]).filter((_, at) => at % 17 === 16)];
 
-test.each(
-  sample(orders.map((order) => [order])),
-)("after the starts %j, two changes mean that one is too few", async (order) => {
-  const clusters = [
-    await startInTurn(order),
-    await startInTurn(order, [8, 9, 7, 9, 8]),
-    await startInTurn(order, [], [{ fail: [3] }]),
-  ];
-  const missed: string[] = [];
-  for (const [at, cluster] of clusters.entries()) {
-    for (const sid of order.filter((one) => one !== simulate(cluster).leader)) {
-      const { kind, changes, text } = answerFor(cluster, sid);
-      if (kind === "none" || changes.length === 1) continue;
-      const single = findSingleChange(cluster, sid);
-      if (single) missed.push(`in cluster ${at}, S${sid} needs only ${single}, not ${text}`);
+test.each(sample(orders.map((order) => [order])))(
+  "after the starts %j, two changes mean that one is too few",
+  async (order) => {
+    const clusters = [
+      await startInTurn(order),
+      await startInTurn(order, [8, 9, 7, 9, 8]),
+      await startInTurn(order, [], [{ fail: [3] }]),
+    ];
+    const missed: string[] = [];
+    for (const [at, cluster] of clusters.entries()) {
+      for (const sid of order.filter((one) => one !== simulate(cluster).leader)) {
+        const { kind, changes, text } = answerFor(cluster, sid);
+        if (kind === "none" || changes.length === 1) continue;
+        const single = findSingleChange(cluster, sid);
+        if (single) missed.push(`in cluster ${at}, S${sid} needs only ${single}, not ${text}`);
+      }
     }
-  }
-  expect(missed).toEqual([]);
-});
+    expect(missed).toEqual([]);
+  },
+);

@@ -55,15 +55,16 @@ describe.each(sample(Object.entries({ ...tables, json, yaml }), 1))("in %s", (_,
   });
 });
 
-test.each(
-  sample(Object.entries(tables), 1),
-)("in %s, a cell without a value does not discard the others", async (_, layout) => {
-  for (const odd of ["n/a", "?"]) {
-    expect(await summarize(layout("failed", ["no", odd, "yes"])), odd).toEqual(["start 1,2", "S2 unknown"]);
-    expect(await summarize(layout("failed", ["", odd, "x"])), odd).toEqual(["start 1,2", "S2 unknown"]);
-    expect(await summarize(layout("alive", ["yes", odd, "no"])), odd).toEqual(["start 1,2", "S2 unknown"]);
-  }
-});
+test.each(sample(Object.entries(tables), 1))(
+  "in %s, a cell without a value does not discard the others",
+  async (_, layout) => {
+    for (const odd of ["n/a", "?"]) {
+      expect(await summarize(layout("failed", ["no", odd, "yes"])), odd).toEqual(["start 1,2", "S2 unknown"]);
+      expect(await summarize(layout("failed", ["", odd, "x"])), odd).toEqual(["start 1,2", "S2 unknown"]);
+      expect(await summarize(layout("alive", ["yes", odd, "no"])), odd).toEqual(["start 1,2", "S2 unknown"]);
+    }
+  },
+);
 
 sampleEach([
   ["failed", "no,no,yes (disk)", "1,2", '"yes (disk)" under "failed" is taken to mean that S3 is down'],

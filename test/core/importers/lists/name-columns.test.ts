@@ -125,15 +125,12 @@ describe("a column with an unknown heading", () => {
 });
 
 describe("the note on an ignored column", () => {
-  test.each([
-    "--down 3",
-    "--fail 3",
-    "--start 1,2",
-    "--leader 3 --fail leader",
-    "--servers 2 --leader 1",
-  ])("does not say that S3 runs with %s", async (flags) => {
-    expect((await simulate(withColumn("port", "2181", "down"), ...flags.split(" "))).note).toContain('"port". If');
-  });
+  test.each(["--down 3", "--fail 3", "--start 1,2", "--leader 3 --fail leader", "--servers 2 --leader 1"])(
+    "does not say that S3 runs with %s",
+    async (flags) => {
+      expect((await simulate(withColumn("port", "2181", "down"), ...flags.split(" "))).note).toContain('"port". If');
+    },
+  );
 
   test("does not take a note about the leader for one about the server", async () => {
     expect((await simulate(withColumn("notes", "leader crashed", ""))).note).toContain('"notes" for S1 and S2. If');

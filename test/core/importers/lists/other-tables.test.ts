@@ -63,10 +63,10 @@ describe("a second table", () => {
     expect((await simulate(`${glossary}\n${toMarkdown("sid,zxid,state\n1,8,up\n2,7,up\n3,9,down\n")}`)).leader).toBe(1);
   });
 
-  test.each([
-    `setting,value\ntickTime,2000\n\n${csv}4,x\n`,
-    `${csv}\n\n4,8\n5,x\n6,8\n`,
-  ])("is not blamed for a bad cell: %j", async (text) => {
-    expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:8:3: zxid: expected a zxid/)]);
-  });
+  test.each([`setting,value\ntickTime,2000\n\n${csv}4,x\n`, `${csv}\n\n4,8\n5,x\n6,8\n`])(
+    "is not blamed for a bad cell: %j",
+    async (text) => {
+      expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(/^f:8:3: zxid: expected a zxid/)]);
+    },
+  );
 });

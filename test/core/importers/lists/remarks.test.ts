@@ -104,13 +104,12 @@ test.each([
   }
 });
 
-test.each([
-  `S3 has just crashed\n${plain}`,
-  `${plain}\nThe leader crashes\n`,
-  "# restart test\nS3 caught fire.\n",
-])("%j is refused, because it has more than a title above a table", async (text) => {
-  expect(await problemsOf(text, "f")).toHaveLength(1);
-});
+test.each([`S3 has just crashed\n${plain}`, `${plain}\nThe leader crashes\n`, "# restart test\nS3 caught fire.\n"])(
+  "%j is refused, because it has more than a title above a table",
+  async (text) => {
+    expect(await problemsOf(text, "f")).toHaveLength(1);
+  },
+);
 
 sampleEach([
   ["its row", "sid,zxid,state\n1,8,up\n2,8,up\n3,9,up\n", "", "notes", ["", "", "crashes"]],

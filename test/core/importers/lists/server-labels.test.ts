@@ -106,25 +106,20 @@ test.each([
   expect(await simulate(table)).toMatchObject({ leader, note: expect.stringContaining(quoted) });
 });
 
-test.each([
-  "not down",
-  "never failed",
-  "former observer",
-  "Crashed Server",
-  "zk3:2888:3888:observer;2181",
-])("the name %s is quoted, and changes no state", async (name) => {
-  const table = `name,sid,zxid\nzk1,1,9\nzk2,2,8\n${name},3,9\n`;
-  expect(await simulate(table)).toMatchObject({ leader: 3, note: expect.stringContaining(`"${name}"`) });
-});
+test.each(["not down", "never failed", "former observer", "Crashed Server", "zk3:2888:3888:observer;2181"])(
+  "the name %s is quoted, and changes no state",
+  async (name) => {
+    const table = `name,sid,zxid\nzk1,1,9\nzk2,2,8\n${name},3,9\n`;
+    expect(await simulate(table)).toMatchObject({ leader: 3, note: expect.stringContaining(`"${name}"`) });
+  },
+);
 
-test.each([
-  "S3 to S5",
-  "3 or 4",
-  "zk3 (myid=4)",
-  "C (S4)",
-])("the sid %s is refused, and not read as a remark on S3", async (cell) => {
-  expect((await simulate(`|sid|zxid|\n|1|8|\n|2|8|\n|${cell}|9|\n`)).note).toContain("expected a server id");
-});
+test.each(["S3 to S5", "3 or 4", "zk3 (myid=4)", "C (S4)"])(
+  "the sid %s is refused, and not read as a remark on S3",
+  async (cell) => {
+    expect((await simulate(`|sid|zxid|\n|1|8|\n|2|8|\n|${cell}|9|\n`)).note).toContain("expected a server id");
+  },
+);
 
 describe("a table of hosts", () => {
   const rows = ["zk-a,192.168.100.103,1", "zk-b,192.168.100.102,2", "zk-c,192.168.100.101,3"];

@@ -141,14 +141,12 @@ test("a role in a title names a server only if the table has a leader", async ()
   expect(await problemsOf(`After the leader crashed\n${ledCsv}`, "f")).toEqual([expect.stringMatching(/^f:1:1: /)]);
 });
 
-test.each([
-  "Two servers",
-  "S4 crashes",
-  "S1 has zxid 5",
-  "S1 is the leader",
-])("a title in phrases that contradicts the table is refused: %s", async (title) => {
-  expect(await problemsOf(`${title}\n${ledCsv}`, "f")).toEqual([expect.stringMatching(`^f:1:1: "${title}" `)]);
-});
+test.each(["Two servers", "S4 crashes", "S1 has zxid 5", "S1 is the leader"])(
+  "a title in phrases that contradicts the table is refused: %s",
+  async (title) => {
+    expect(await problemsOf(`${title}\n${ledCsv}`, "f")).toEqual([expect.stringMatching(`^f:1:1: "${title}" `)]);
+  },
+);
 
 test("a sentence adds to the servers that the table marks as down", async () => {
   const table = "sid,zxid,state\n1,1,up\n2,2,up\n3,3,up\n4,4,up\n5,5,down\n";

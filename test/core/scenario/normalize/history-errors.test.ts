@@ -158,16 +158,16 @@ describe("flags applied to a scenario file with transaction history", () => {
     ]);
   });
 
-  test.each<ScenarioFlags>([
-    { epoch: "3" },
-    { zxid: "3:1" },
-  ])("%j raises acceptedEpoch to the new epoch", async (flags) => {
-    const { servers } = await withFlags(flags);
-    expect(servers.map(({ epoch, acceptedEpoch }) => [epoch, acceptedEpoch])).toEqual([
-      [3, 3],
-      [3, 3],
-    ]);
-  });
+  test.each<ScenarioFlags>([{ epoch: "3" }, { zxid: "3:1" }])(
+    "%j raises acceptedEpoch to the new epoch",
+    async (flags) => {
+      const { servers } = await withFlags(flags);
+      expect(servers.map(({ epoch, acceptedEpoch }) => [epoch, acceptedEpoch])).toEqual([
+        [3, 3],
+        [3, 3],
+      ]);
+    },
+  );
 
   test("other flags keep the history", async () => {
     expect(

@@ -66,11 +66,12 @@ function passes(lines: readonly TraceLine[]): boolean {
   }
 }
 
-test.each(
-  sample(Object.entries(clusters), 1),
-)("the Zab checker rejects every altered trace when %s", async (_, cluster) => {
-  const lines = await linesOf(cluster);
-  expect(passes(lines)).toBe(true);
-  const unnoticed = mutateTrace(lines).filter((change) => passes(change.lines));
-  expect(unnoticed.map(({ what }) => what)).toEqual([]);
-});
+test.each(sample(Object.entries(clusters), 1))(
+  "the Zab checker rejects every altered trace when %s",
+  async (_, cluster) => {
+    const lines = await linesOf(cluster);
+    expect(passes(lines)).toBe(true);
+    const unnoticed = mutateTrace(lines).filter((change) => passes(change.lines));
+    expect(unnoticed.map(({ what }) => what)).toEqual([]);
+  },
+);

@@ -32,14 +32,14 @@ test.each([
   expect(await tell(flags, stdin)).not.toContain("delete");
 });
 
-test.each([
-  "--epoch 1,2,2 --leader 3 --start 1",
-  "--leader 3 --start 1",
-])("the header of a trace reproduces the run with %s", async (flags) => {
-  const trace = await simulate(`--zxid 1:9,1:8,2:1 ${flags} --json`);
-  const { cluster } = JSON.parse(trace.split("\n")[0] ?? "");
-  expect(await simulate("- --json", JSON.stringify(cluster))).toBe(trace);
-});
+test.each(["--epoch 1,2,2 --leader 3 --start 1", "--leader 3 --start 1"])(
+  "the header of a trace reproduces the run with %s",
+  async (flags) => {
+    const trace = await simulate(`--zxid 1:9,1:8,2:1 ${flags} --json`);
+    const { cluster } = JSON.parse(trace.split("\n")[0] ?? "");
+    expect(await simulate("- --json", JSON.stringify(cluster))).toBe(trace);
+  },
+);
 
 test.each([
   ["a follower of the initial leader shows it", "--zxid 1:9,1:8,2:1 --leader 3 --start 1"],
@@ -58,23 +58,19 @@ test.each([
   expect(await simulate(`${flags} --json`)).toMatch(/"type":"propose".*"zxid":"0x300000002"/);
 });
 
-test.each([
-  "simulate",
-  "simulate --step 1",
-  "simulate --phases",
-  "explain",
-  "explain --step 2",
-  "explain --full",
-])("%s says once what it assumes, and only if the values leave a choice", async (view) => {
-  const assumptionsFor = async (zxids: string) => {
-    const { out } = await run(`${view} --zxid ${zxids} --leader 5 --start 1,2`.split(" "));
-    return out.replace(/\s+/g, " ").match(/This run assumes[^.]*/g);
-  };
-  expect(await assumptionsFor("5:3,5:2,6:2,6:2,6:2")).toEqual([
-    "This run assumes that epoch 6 began right after the write 5:3; the zxids do not prove it",
-  ]);
-  expect(await assumptionsFor("5:3,5:2,5:3,6:2,6:2")).toBeNull();
-});
+test.each(["simulate", "simulate --step 1", "simulate --phases", "explain", "explain --step 2", "explain --full"])(
+  "%s says once what it assumes, and only if the values leave a choice",
+  async (view) => {
+    const assumptionsFor = async (zxids: string) => {
+      const { out } = await run(`${view} --zxid ${zxids} --leader 5 --start 1,2`.split(" "));
+      return out.replace(/\s+/g, " ").match(/This run assumes[^.]*/g);
+    };
+    expect(await assumptionsFor("5:3,5:2,6:2,6:2,6:2")).toEqual([
+      "This run assumes that epoch 6 began right after the write 5:3; the zxids do not prove it",
+    ]);
+    expect(await assumptionsFor("5:3,5:2,5:3,6:2,6:2")).toBeNull();
+  },
+);
 
 test("the table of a later step repeats the assumption beside a deletion", async () => {
   const text = await tell("--zxid 5:4,5:3,5:3,5:2,5:2,6:1,6:1 --start 2+3+6+7,1 --step 2");

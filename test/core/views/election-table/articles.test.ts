@@ -146,27 +146,24 @@ describe.each(examples)("$name", (example) => {
     expect(await printedRows(["example.yaml"], { "example.yaml": out })).toEqual(expectedRows(example));
   });
 
-  test.each([
-    "en",
-    "zh-CN",
-    "zh-TW",
-  ])("the output in %s fits 24 lines and has ZooKeeper's state names", async (lang) => {
-    const { out } = await run(["simulate", example.name, "--lang", lang]);
-    expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
-    expect(out).toContain("LOOKING");
-  });
+  test.each(["en", "zh-CN", "zh-TW"])(
+    "the output in %s fits 24 lines and has ZooKeeper's state names",
+    async (lang) => {
+      const { out } = await run(["simulate", example.name, "--lang", lang]);
+      expect(out.trimEnd().split("\n").length).toBeLessThanOrEqual(24);
+      expect(out).toContain("LOOKING");
+    },
+  );
 });
 
-test.each([
-  "markdown",
-  "svg",
-  "mermaid",
-  "html",
-])("the format %s has round 1, the vote counts and the state names", async (format) => {
-  const { out } = await run(["simulate", "five-server-restart", "-f", format]);
-  const shown = format === "html" ? JSON.stringify(readPageData(out)) : out;
-  for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(shown).toContain(text);
-});
+test.each(["markdown", "svg", "mermaid", "html"])(
+  "the format %s has round 1, the vote counts and the state names",
+  async (format) => {
+    const { out } = await run(["simulate", "five-server-restart", "-f", format]);
+    const shown = format === "html" ? JSON.stringify(readPageData(out)) : out;
+    for (const text of ["round 1", "S2: 3", "LOOKING", "FOLLOWING", "LEADING"]) expect(shown).toContain(text);
+  },
+);
 
 test.each([
   ["five-server-cold-start --then --stop leader", "S4 and S5"],

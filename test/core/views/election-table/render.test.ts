@@ -225,13 +225,13 @@ test.each([
   expect(textOf(blocks).includes("A title")).toBe(hasTitle);
 });
 
-test.each([
-  renderElectionTable,
-  renderSlide,
-])("logs explain the colon of a zxid once, and elections only in full: %#", (render) => {
-  const script = `${allStart}; S1 votes 3 {"by":"electionEpoch"}; ${allDecide}`;
-  const view = traceOf(script, { ...logs, fields: { 1: { zxid: write }, 3: { zxid: start + 1n } } });
-  expect(textOf(render(view, options)).split(messages.split(2, 1))).toHaveLength(2);
-  expect(textOf(render(view, options))).not.toContain("election 1");
-  expect(textOf(render(view, { ...options, full: true }))).toContain("round 2, election 1");
-});
+test.each([renderElectionTable, renderSlide])(
+  "logs explain the colon of a zxid once, and elections only in full: %#",
+  (render) => {
+    const script = `${allStart}; S1 votes 3 {"by":"electionEpoch"}; ${allDecide}`;
+    const view = traceOf(script, { ...logs, fields: { 1: { zxid: write }, 3: { zxid: start + 1n } } });
+    expect(textOf(render(view, options)).split(messages.split(2, 1))).toHaveLength(2);
+    expect(textOf(render(view, options))).not.toContain("election 1");
+    expect(textOf(render(view, { ...options, full: true }))).toContain("round 2, election 1");
+  },
+);

@@ -246,24 +246,25 @@ describe("if no data directory starts", () => {
     faults.flatMap((b) => [...faults, "emptied" as const].map((c) => [a, b, c])),
   );
 
-  test.each(
-    sample(combinations, 1),
-  )("every fix says what each has, and has a next step: %s, %s, %s", async (...all) => {
-    const files = disks(...all.map((fault, at) => [5 + at, fault] as const));
-    const diagnosis = await diagnoseFiles(files);
-    expect(judge(diagnosis, files)).toEqual([]);
-    expect(diagnosis.findings).not.toEqual([]);
-    for (const finding of diagnosis.findings) {
-      const { fix } = describeFinding(finding, en);
-      expect(finding.readable).toEqual(
-        all.map((fault, at) => ({ sid: at + 1, zxid: fault === "emptied" ? null : `0x10000000${5 + at}` })),
-      );
-      expect(fix).toMatch(
-        /No data directory in the input loads.*(?:Start the servers in any order|rules rebuild|the other rebuild)/s,
-      );
-      expect(fix).not.toContain("Pass only those folders");
-    }
-  });
+  test.each(sample(combinations, 1))(
+    "every fix says what each has, and has a next step: %s, %s, %s",
+    async (...all) => {
+      const files = disks(...all.map((fault, at) => [5 + at, fault] as const));
+      const diagnosis = await diagnoseFiles(files);
+      expect(judge(diagnosis, files)).toEqual([]);
+      expect(diagnosis.findings).not.toEqual([]);
+      for (const finding of diagnosis.findings) {
+        const { fix } = describeFinding(finding, en);
+        expect(finding.readable).toEqual(
+          all.map((fault, at) => ({ sid: at + 1, zxid: fault === "emptied" ? null : `0x10000000${5 + at}` })),
+        );
+        expect(fix).toMatch(
+          /No data directory in the input loads.*(?:Start the servers in any order|rules rebuild|the other rebuild)/s,
+        );
+        expect(fix).not.toContain("Pass only those folders");
+      }
+    },
+  );
 
   sampleEach([
     ["en", "1", /S1, S2 and S3 can be read up to zxid 0x300000004.*Write 1003 into both/s],

@@ -38,14 +38,13 @@ describe.each(Object.entries(joinedBy))("the output of %s", (_command, join) => 
   });
 });
 
-test.each([
-  "kubectl logs --prefix",
-  "tail zk*.log",
-  "cat zk*.log",
-] as const)("a long log that ends in the middle of the output of %s keeps the all-clear", async (command) => {
-  const logs = tails(logsAt("followers-killed", "healthy-100s"), 500);
-  expect(await askPipe("diagnose", joinedBy[command](logs))).toEqual({ code: 0, leader: "3", isAllClear: true });
-});
+test.each(["kubectl logs --prefix", "tail zk*.log", "cat zk*.log"] as const)(
+  "a long log that ends in the middle of the output of %s keeps the all-clear",
+  async (command) => {
+    const logs = tails(logsAt("followers-killed", "healthy-100s"), 500);
+    expect(await askPipe("diagnose", joinedBy[command](logs))).toEqual({ code: 0, leader: "3", isAllClear: true });
+  },
+);
 
 describe("explain names no dead leader", () => {
   const logs = tails(logsAt("two-killed", "t45"), 500);
@@ -71,14 +70,14 @@ test.each([
   expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: "3" });
 });
 
-test.each([
-  "02:05",
-  "2027-01-05 00:00",
-])("trace --until %s goes on to the end of the logs, and names no dead leader", async (time) => {
-  const files = filesOf(tails(logsAt("two-killed", "t45"), 500));
-  const trace = await run(["trace", ...Object.keys(files), "--until", time, "--json"], { files });
-  expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: undefined });
-});
+test.each(["02:05", "2027-01-05 00:00"])(
+  "trace --until %s goes on to the end of the logs, and names no dead leader",
+  async (time) => {
+    const files = filesOf(tails(logsAt("two-killed", "t45"), 500));
+    const trace = await run(["trace", ...Object.keys(files), "--until", time, "--json"], { files });
+    expect(await askPipe("explain", trace.out)).toMatchObject({ code: 0, leader: undefined });
+  },
+);
 
 test("a tail with nothing but stack frames gives no all-clear", async () => {
   const isFrame = ({ text }: { text: string }) => text.startsWith("\tat ");

@@ -10,15 +10,15 @@ async function diagnose(files: Record<string, string>) {
   return JSON.parse((await run(["diagnose", ...Object.keys(files), "--json"], { files })).out);
 }
 
-test.each([
-  [["zk1.log", "zk2.log", "zk3.log"]],
-  [["zk3.log"]],
-])("real second starts in %j are warnings, and stop nobody", async (names) => {
-  const logs = Object.entries(readSpecialLogs("started-again")).filter(([name]) => names.includes(name));
-  const { service, incidents, findings } = await diagnose(Object.fromEntries(logs));
-  expect([service.leader, service.following, incidents]).toEqual([3, [1, 2], []]);
-  expect(findings).toMatchObject(names.map(() => ({ kind: "cannot-bind", severity: "warning", serves: true })));
-});
+test.each([[["zk1.log", "zk2.log", "zk3.log"]], [["zk3.log"]]])(
+  "real second starts in %j are warnings, and stop nobody",
+  async (names) => {
+    const logs = Object.entries(readSpecialLogs("started-again")).filter(([name]) => names.includes(name));
+    const { service, incidents, findings } = await diagnose(Object.fromEntries(logs));
+    expect([service.leader, service.following, incidents]).toEqual([3, [1, 2], []]);
+    expect(findings).toMatchObject(names.map(() => ({ kind: "cannot-bind", severity: "warning", serves: true })));
+  },
+);
 
 describe("a second process that fails for another reason than its port", () => {
   const leaderLog = readSpecialLogs("started-again")["zk3.log"] ?? "";

@@ -80,19 +80,20 @@ test("the rules that declare an ending are those that have a case", () => {
   expect(Object.keys(problems).sort()).toEqual(declaring.sort());
 });
 
-test.each(
-  Object.entries(problems) as [Kind, Problem][],
-)("%s is current until one of its endings", async (kind, problem) => {
-  const current = await find(kind, problem);
-  expect(stateOf(current)).toBe(problem.severity ?? "error");
-  const endings = current ? rules.endings(current) : [];
-  expect(endings).not.toEqual([]);
-  expect(endings).toEqual(expect.arrayContaining(Object.keys(problem.left ?? {})));
+test.each(Object.entries(problems) as [Kind, Problem][])(
+  "%s is current until one of its endings",
+  async (kind, problem) => {
+    const current = await find(kind, problem);
+    expect(stateOf(current)).toBe(problem.severity ?? "error");
+    const endings = current ? rules.endings(current) : [];
+    expect(endings).not.toEqual([]);
+    expect(endings).toEqual(expect.arrayContaining(Object.keys(problem.left ?? {})));
 
-  for (const ending of endings) {
-    const ended = async () => stateOf(await find(kind, problem, problem.event ?? events[ending]));
-    const left = problem.left?.[ending] ?? "past";
-    expect(await ended(), `after ${ending}`).toBe(left);
-    expect(await withoutEndings(kind, ended), `after ${ending}, if that is not declared`).toBe(stateOf(current));
-  }
-});
+    for (const ending of endings) {
+      const ended = async () => stateOf(await find(kind, problem, problem.event ?? events[ending]));
+      const left = problem.left?.[ending] ?? "past";
+      expect(await ended(), `after ${ending}`).toBe(left);
+      expect(await withoutEndings(kind, ended), `after ${ending}, if that is not declared`).toBe(stateOf(current));
+    }
+  },
+);

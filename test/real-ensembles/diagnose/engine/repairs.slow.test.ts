@@ -44,17 +44,13 @@ describe.each([
     expect(openingOf(diagnosis)).toMatch(/^\*\*The ensemble was rebuilt after a loss of data/);
   });
 
-  test.each([
-    [[1]],
-    [[2]],
-    [[3]],
-    [[1, 2]],
-    [[1, 3]],
-    [[2, 3]],
-  ])("no second rebuild is advised without the logs of %j", async (without) => {
-    const diagnosis = await diagnoseRecording(name, undefined, ...without);
-    expect(listAdvice(diagnosis).filter(({ action }) => action !== "compare")).toEqual([]);
-  });
+  test.each([[[1]], [[2]], [[3]], [[1, 2]], [[1, 3]], [[2, 3]]])(
+    "no second rebuild is advised without the logs of %j",
+    async (without) => {
+      const diagnosis = await diagnoseRecording(name, undefined, ...without);
+      expect(listAdvice(diagnosis).filter(({ action }) => action !== "compare")).toEqual([]);
+    },
+  );
 });
 
 test("a rebuild of a healthy ensemble from an older copy is no loss", async () => {

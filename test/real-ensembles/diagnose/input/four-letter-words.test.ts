@@ -47,13 +47,12 @@ slowTest("the responses to all words together are healthy", async () => {
   });
 });
 
-test.each([
-  "observer",
-  "read-only",
-  "standalone",
-])("the response to conf of a server in the state %s is valid", async (state) => {
-  expect(await diagnose({ "conf.txt": readRecording(`${state}/conf.txt`) })).toMatchObject({ code: 0 });
-});
+test.each(["observer", "read-only", "standalone"])(
+  "the response to conf of a server in the state %s is valid",
+  async (state) => {
+    expect(await diagnose({ "conf.txt": readRecording(`${state}/conf.txt`) })).toMatchObject({ code: 0 });
+  },
+);
 
 const [first = "", second = "", third = ""] = responsesTo("conf");
 
@@ -69,9 +68,9 @@ test("responses to conf show which server has another list", async () => {
   expect(problems).toMatchObject([{ kind: "members-differ", sids: [2], ids: [4] }]);
 });
 
-test.each([
-  { "zoo.cfg": first },
-  { "paste.txt": `$ cat zoo.cfg\n${first}` },
-])("a response that was copied into zoo.cfg is invalid (%#)", async (files) => {
-  expect(JSON.stringify((await diagnose(files)).problems)).toContain("peerType=0");
-});
+test.each([{ "zoo.cfg": first }, { "paste.txt": `$ cat zoo.cfg\n${first}` }])(
+  "a response that was copied into zoo.cfg is invalid (%#)",
+  async (files) => {
+    expect(JSON.stringify((await diagnose(files)).problems)).toContain("peerType=0");
+  },
+);

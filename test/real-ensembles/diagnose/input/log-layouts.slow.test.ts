@@ -38,23 +38,25 @@ const recordings = ["debug-staggered", "leader-port-blocked", "deposed-leader", 
 /** The findings of each recording in its original layout, computed once. */
 const originalFindings = new Map<string, string[]>();
 
-test.each(
-  sample(Object.entries(exactLayouts).map(([name, layout], turn) => ({ name, layout, turn }))),
-)("the findings are the same in another layout: $name", async ({ layout, turn }) => {
-  const recording = pickCyclically(recordings, turn);
-  const files = filesOf(recording);
-  const expected = originalFindings.get(recording) ?? (await summariseFindings(files));
-  originalFindings.set(recording, expected);
-  expect(await summariseFindings(rewriteInLayout(files, layout))).toEqual(expected);
-});
+test.each(sample(Object.entries(exactLayouts).map(([name, layout], turn) => ({ name, layout, turn }))))(
+  "the findings are the same in another layout: $name",
+  async ({ layout, turn }) => {
+    const recording = pickCyclically(recordings, turn);
+    const files = filesOf(recording);
+    const expected = originalFindings.get(recording) ?? (await summariseFindings(files));
+    originalFindings.set(recording, expected);
+    expect(await summariseFindings(rewriteInLayout(files, layout))).toEqual(expected);
+  },
+);
 
-test.each(
-  sample(Object.entries({ ...coarseLayouts, ...timelessLayouts }), 1),
-)("a later leader is not reported as a second leader if the timestamps are ambiguous: %s", async (_, layout) => {
-  for (const name of ["leader-crash", "3.8.0-reconfig-add-server"]) {
-    expect(await summariseFindings(rewriteInLayout(filesOf(name), layout))).toEqual([]);
-  }
-});
+test.each(sample(Object.entries({ ...coarseLayouts, ...timelessLayouts }), 1))(
+  "a later leader is not reported as a second leader if the timestamps are ambiguous: %s",
+  async (_, layout) => {
+    for (const name of ["leader-crash", "3.8.0-reconfig-add-server"]) {
+      expect(await summariseFindings(rewriteInLayout(filesOf(name), layout))).toEqual([]);
+    }
+  },
+);
 
 test("exceptions without frames after a container prefix are not treated as wrapped lines", async () => {
   const attempts = [0, 120, 240].map((at) =>

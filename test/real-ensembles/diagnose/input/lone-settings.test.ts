@@ -17,12 +17,13 @@ test.each([
 
 const addresses = ["zk1", "zk2", "zk3"].map((host) => `${host}:2888:3888`);
 
-test.each([
-  "",
-  "Image: bitnami/zookeeper:3.8.0\n",
-  "ZOO_SERVER_ID=2\n",
-])("a pasted list of Bitnami's image after %j must not have client ports", async (before) => {
-  const { code, out } = await diagnose(`${before}ZOO_SERVERS=${addresses.map((one) => `${one};2181`)}\n`);
-  expect([code, out.match(/Error \[.*\]/g)]).toEqual([1, ["Error [bad-variable]"]]);
-  expect((await diagnose(`${before}ZOO_SERVERS=${addresses}\n`.repeat(before.startsWith("ZOO") ? 1 : 3))).code).toBe(0);
-});
+test.each(["", "Image: bitnami/zookeeper:3.8.0\n", "ZOO_SERVER_ID=2\n"])(
+  "a pasted list of Bitnami's image after %j must not have client ports",
+  async (before) => {
+    const { code, out } = await diagnose(`${before}ZOO_SERVERS=${addresses.map((one) => `${one};2181`)}\n`);
+    expect([code, out.match(/Error \[.*\]/g)]).toEqual([1, ["Error [bad-variable]"]]);
+    expect((await diagnose(`${before}ZOO_SERVERS=${addresses}\n`.repeat(before.startsWith("ZOO") ? 1 : 3))).code).toBe(
+      0,
+    );
+  },
+);

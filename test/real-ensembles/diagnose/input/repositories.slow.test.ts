@@ -163,14 +163,13 @@ test.each(["NOTICE.txt", "tools/hosts.cfg"])("no ensemble is named after %s", as
   expect(ensembles[0]).toMatchObject({ name: "./local/compose.yaml", files: ["./local/compose.yaml"] });
 });
 
-test.each([
-  "text",
-  "markdown",
-  "github",
-])("exit code 4 has its reason once beside several ensembles: %s", async (format) => {
-  const { code, out } = await diagnose({ ...twoEnsembles, "old/zoo.cfg": "<html>Not found</html>\n" }, "-f", format);
-  expect([code, out.match(/old\/zoo\.cfg\s+has\s+text/g)?.length]).toEqual([4, 1]);
-});
+test.each(["text", "markdown", "github"])(
+  "exit code 4 has its reason once beside several ensembles: %s",
+  async (format) => {
+    const { code, out } = await diagnose({ ...twoEnsembles, "old/zoo.cfg": "<html>Not found</html>\n" }, "-f", format);
+    expect([code, out.match(/old\/zoo\.cfg\s+has\s+text/g)?.length]).toEqual([4, 1]);
+  },
+);
 
 test("the doubt of one ensemble is not repeated for all of them", async () => {
   const { code, out } = await diagnose({ ...twoEnsembles, "zk1.log": logOf(1, [0, "LOOKING"]) }, "-f", "github");

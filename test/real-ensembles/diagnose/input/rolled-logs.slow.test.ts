@@ -47,15 +47,16 @@ const rollCases = [
 ] as const;
 
 // duplicate-myid is skipped: if two servers share an id, it is unknown which of them a rolled file continues.
-test.each(
-  sample(recorded.filter((name) => name !== "duplicate-myid")),
-)("rolling the logs does not change the diagnosis: %s", async (name) => {
-  const logs = logsOf(name);
-  const times = [...new Set(Object.values(logs).flatMap((text) => text.match(time) ?? []))].sort();
-  const whole = await summariseDiagnosis(logs);
-  for (const [part, older] of rollCases) {
-    expect(await summariseDiagnosis(rollLogs(logs, times[Math.floor(times.length * part)] ?? "", older))).toEqual(
-      whole,
-    );
-  }
-});
+test.each(sample(recorded.filter((name) => name !== "duplicate-myid")))(
+  "rolling the logs does not change the diagnosis: %s",
+  async (name) => {
+    const logs = logsOf(name);
+    const times = [...new Set(Object.values(logs).flatMap((text) => text.match(time) ?? []))].sort();
+    const whole = await summariseDiagnosis(logs);
+    for (const [part, older] of rollCases) {
+      expect(await summariseDiagnosis(rollLogs(logs, times[Math.floor(times.length * part)] ?? "", older))).toEqual(
+        whole,
+      );
+    }
+  },
+);

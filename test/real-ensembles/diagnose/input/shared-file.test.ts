@@ -163,14 +163,13 @@ test.each([
   expect(out.includes("S3 is LEADING")).toBe(keepsRoles);
 });
 
-test.each([
-  [["explain"]],
-  [["explain", "--full"]],
-  [["trace", "-f", "table"]],
-])("%j does not say that there is no leader if the roles have no id", async (command) => {
-  const { out } = await run([...command, "server.log"], { files: { "server.log": inKafkaLayout(...threeStarts) } });
-  expect(out.split("\n")[0]).toMatch(/logs do not show/);
-});
+test.each([[["explain"]], [["explain", "--full"]], [["trace", "-f", "table"]]])(
+  "%j does not say that there is no leader if the roles have no id",
+  async (command) => {
+    const { out } = await run([...command, "server.log"], { files: { "server.log": inKafkaLayout(...threeStarts) } });
+    expect(out.split("\n")[0]).toMatch(/logs do not show/);
+  },
+);
 
 test("if some roles have no id, a replaced leader is not called silent, and its overlap gets no duration", async () => {
   const log = [

@@ -346,14 +346,14 @@ describe("epochs and data that disagree", () => {
     expect(findings).toMatchObject([{ kind: "database", sids: [1], problem, reason: reason.replace("!", "") }]);
   });
 
-  test.each([
-    "Leaders epoch, 1 is less than accepted epoch, 2",
-    "Error: Epoch of leader is lower",
-  ])("a leader with a lower epoch is reported: %s", async (reason) => {
-    const log = logOf(1, following, [5, "Exception when following the leader", `java.io.IOException: ${reason}`]);
-    const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log });
-    expect(findings).toMatchObject([{ kind: "cannot-follow", cause: "leader-older" }]);
-  });
+  test.each(["Leaders epoch, 1 is less than accepted epoch, 2", "Error: Epoch of leader is lower"])(
+    "a leader with a lower epoch is reported: %s",
+    async (reason) => {
+      const log = logOf(1, following, [5, "Exception when following the leader", `java.io.IOException: ${reason}`]);
+      const { findings } = await diagnoseTexts({ ...threeServerConfig, "zk1.log": log });
+      expect(findings).toMatchObject([{ kind: "cannot-follow", cause: "leader-older" }]);
+    },
+  );
 
   test("a follower that is ahead of its leader is reported", async () => {
     const cause =

@@ -139,14 +139,14 @@ describe("workloads without a server list", () => {
   });
 });
 
-test.each([
-  "Deployment",
-  "StatefulSet",
-])("a report counts each %s once, and says what it did not check", async (kind) => {
-  const text = await report(ensemble({ kind }));
-  expect(text).toMatch(/with 3 configurations\.\nNot checked in the manifests: probes, volumes, Service addresses/);
-  expect(text).not.toContain("3.5.7");
-});
+test.each(["Deployment", "StatefulSet"])(
+  "a report counts each %s once, and says what it did not check",
+  async (kind) => {
+    const text = await report(ensemble({ kind }));
+    expect(text).toMatch(/with 3 configurations\.\nNot checked in the manifests: probes, volumes, Service addresses/);
+    expect(text).not.toContain("3.5.7");
+  },
+);
 
 test.each([
   ["en", /Not checked.*/g, /volumes, .* Kustomize base, and settings that depend on the container setup of zk/],
@@ -245,10 +245,10 @@ describe("that no server serves", () => {
   });
 });
 
-test.each([
-  "en",
-  "zh-CN",
-] as const)("the Service is fixed before the StatefulSet is recreated, in %s", async (language) => {
-  const text = await report({ "pod.log": podLog("zk-1.peers.default.svc.cluster.local") }, language);
-  expect(text).toMatch(/publishNotReadyAddresses.*--cascade=orphan/s);
-});
+test.each(["en", "zh-CN"] as const)(
+  "the Service is fixed before the StatefulSet is recreated, in %s",
+  async (language) => {
+    const text = await report({ "pod.log": podLog("zk-1.peers.default.svc.cluster.local") }, language);
+    expect(text).toMatch(/publishNotReadyAddresses.*--cascade=orphan/s);
+  },
+);

@@ -393,13 +393,16 @@ describe("configurations", () => {
       "configOverrides:\n    server:\n      - tickTime=3000",
       "app=demo",
     ],
-  ])("a resource of the %s operator is named, with the command for its logs", async (operator, api, kind, spec, label) => {
-    const resource = `apiVersion: ${api}\nkind: ${kind}\nmetadata:\n  name: demo\n  namespace: prod\nspec:\n  ${spec}\n`;
-    const { code, err } = await run({ "zk.yaml": resource });
-    expect(code).toBe(2);
-    expect(err).toContain(`a resource of the ${operator} operator`);
-    expect(err).toContain(`kubectl logs -n prod --prefix --tail=-1 -l ${label} |`);
-  });
+  ])(
+    "a resource of the %s operator is named, with the command for its logs",
+    async (operator, api, kind, spec, label) => {
+      const resource = `apiVersion: ${api}\nkind: ${kind}\nmetadata:\n  name: demo\n  namespace: prod\nspec:\n  ${spec}\n`;
+      const { code, err } = await run({ "zk.yaml": resource });
+      expect(code).toBe(2);
+      expect(err).toContain(`a resource of the ${operator} operator`);
+      expect(err).toContain(`kubectl logs -n prod --prefix --tail=-1 -l ${label} |`);
+    },
+  );
 });
 
 describe("times", () => {

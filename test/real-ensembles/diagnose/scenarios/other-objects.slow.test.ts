@@ -76,12 +76,12 @@ describe.each([
       - command: [sh, -c, "${script}"]
 `;
 
-  test.each([
-    "echo $ID > /data/myid",
-    "/scripts/init.sh",
-  ])("is no error if an init container runs %s", async (script) => {
-    expect(await diagnose(statefulSet(3, withInit(script)))).toMatchObject({ code: 0, kinds: [] });
-  });
+  test.each(["echo $ID > /data/myid", "/scripts/init.sh"])(
+    "is no error if an init container runs %s",
+    async (script) => {
+      expect(await diagnose(statefulSet(3, withInit(script)))).toMatchObject({ code: 0, kinds: [] });
+    },
+  );
 
   test("is an error if the init container only changes an owner", async () => {
     expect((await diagnose(statefulSet(3, withInit("chown -R 1000 /data")))).kinds).toContain(kind);

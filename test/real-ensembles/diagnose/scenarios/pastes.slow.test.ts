@@ -42,13 +42,12 @@ describe("an error next to a zoo.cfg", () => {
       });
   });
 
-  test.each([
-    "# My id 4 not in the peer list",
-    "log4j.rootLogger=ERROR file",
-    'echo "myid file is missing"',
-  ])("does not count in a comment, a setting or a script: %s", async (line) => {
-    expect((await diagnose(`${config}${line}\n`)).looked).toMatchObject({ logs: 0, configs: 1 });
-  });
+  test.each(["# My id 4 not in the peer list", "log4j.rootLogger=ERROR file", 'echo "myid file is missing"'])(
+    "does not count in a comment, a setting or a script: %s",
+    async (line) => {
+      expect((await diagnose(`${config}${line}\n`)).looked).toMatchObject({ logs: 0, configs: 1 });
+    },
+  );
 });
 
 describe("an inconclusive report", () => {

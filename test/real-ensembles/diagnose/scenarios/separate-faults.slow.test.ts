@@ -66,14 +66,17 @@ function clientLog(address: string, ...outcome: string[]): string {
 test.each([
   ["zk2/10.0.0.2:2181", ["refused", "closed"]],
   ["localhost/127.0.0.1:2181", ["refused"]],
-])("a refused client explains a closed connection only if that went to a local proxy: %s", async (address, troubles) => {
-  const { findings } = await diagnoseFiles({
-    "a.log": clientLog("zk1/10.0.0.1:2181", "Socket error occurred: zk1/10.0.0.1:2181: Connection refused"),
-    "b.log": clientLog(
-      address,
-      `Socket connection established to ${address}, initiating session`,
-      "Unable to read additional data from server sessionid 0x0, likely server has closed socket, closing socket connection and attempting reconnect",
-    ),
-  });
-  expect(findings).toMatchObject(troubles.map((trouble) => ({ kind: "client-log", trouble })));
-});
+])(
+  "a refused client explains a closed connection only if that went to a local proxy: %s",
+  async (address, troubles) => {
+    const { findings } = await diagnoseFiles({
+      "a.log": clientLog("zk1/10.0.0.1:2181", "Socket error occurred: zk1/10.0.0.1:2181: Connection refused"),
+      "b.log": clientLog(
+        address,
+        `Socket connection established to ${address}, initiating session`,
+        "Unable to read additional data from server sessionid 0x0, likely server has closed socket, closing socket connection and attempting reconnect",
+      ),
+    });
+    expect(findings).toMatchObject(troubles.map((trouble) => ({ kind: "client-log", trouble })));
+  },
+);

@@ -63,11 +63,14 @@ describe("the log of one follower", () => {
   test.each([
     ["en", "Or also provide the logs of S2 and S3.", "Or provide the complete logs of all servers."],
     ["zh-CN", "或者同时提供S2、S3的日志。", "或者提供所有服务器的完整日志。"],
-  ])("is followed by a request for the other logs, by name if the members are known, in %s", async (language, named, all) => {
-    const files = { "zk1.log": commits(60) + commits(90) };
-    expect(await reportOf({ ...files, "zoo.cfg": cfg([1, 2, 3]) }, language)).toContain(named);
-    expect(await reportOf(files, language)).toContain(all);
-  });
+  ])(
+    "is followed by a request for the other logs, by name if the members are known, in %s",
+    async (language, named, all) => {
+      const files = { "zk1.log": commits(60) + commits(90) };
+      expect(await reportOf({ ...files, "zoo.cfg": cfg([1, 2, 3]) }, language)).toContain(named);
+      expect(await reportOf(files, language)).toContain(all);
+    },
+  );
 });
 
 test("clients that disconnect are no exception in the election", async () => {

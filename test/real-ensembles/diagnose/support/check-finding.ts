@@ -95,7 +95,11 @@ function checkSentences(text: string, isChinese: boolean): void {
 }
 
 /** Checks that linking causes never hides every problem, for mixtures of one of `errors` with some of `others`. */
-export async function checkProblemIsReported(errors: readonly Finding[], others: readonly Finding[], numRuns: number): Promise<void> {
+export async function checkProblemIsReported(
+  errors: readonly Finding[],
+  others: readonly Finding[],
+  numRuns: number,
+): Promise<void> {
   const some = fc.array(fc.constantFrom(...others), { minLength: 1, maxLength: 4 });
   const property = fc.property(fc.constantFrom(...errors), some, fc.constantFrom(null, 1, 3), (first, rest, leader) => {
     const findings = [first, ...rest].map((one) => ({ ...one }));

@@ -36,7 +36,7 @@ export function readDisks(files: Readonly<Record<string, string>>): RawDisk[] {
 function readLog(bytes: Buffer): { zxids: bigint[]; isWhole: boolean } {
   const zxids: bigint[] = [];
   let isWhole = bytes.toString("latin1", 0, 4) === "ZKLG";
-  for (let at = 16; at + 12 < bytes.length; ) {
+  for (let at = 16; at + 12 < bytes.length;) {
     const length = bytes.readInt32BE(at + 8);
     const end = at + 12 + length;
     if (length < 0 || length > 2 ** 21) return { zxids, isWhole: false };

@@ -92,16 +92,17 @@ const documents: Readonly<Record<string, (rows: readonly Row[]) => unknown>> = {
   }),
 };
 
-test.each(
-  sample(Object.entries(documents), 1),
-)("a JSON export from %s gets the same diagnosis as the original logs", async (_, write) => {
-  for (const files of recordings) {
-    const expected = await summarizeDiagnosis(files);
-    const document = write(rowsOf(files));
-    expect(await summarizeDiagnosis({ "export.json": JSON.stringify(document) })).toEqual(expected);
-    expect(await summarizeDiagnosis({ "export.json": JSON.stringify(document, undefined, 2) })).toEqual(expected);
-  }
-});
+test.each(sample(Object.entries(documents), 1))(
+  "a JSON export from %s gets the same diagnosis as the original logs",
+  async (_, write) => {
+    for (const files of recordings) {
+      const expected = await summarizeDiagnosis(files);
+      const document = write(rowsOf(files));
+      expect(await summarizeDiagnosis({ "export.json": JSON.stringify(document) })).toEqual(expected);
+      expect(await summarizeDiagnosis({ "export.json": JSON.stringify(document, undefined, 2) })).toEqual(expected);
+    }
+  },
+);
 
 /** Formatters for YAML exports, by tool. Long lines are folded at column 80, as most programs do. */
 const yaml: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
@@ -125,12 +126,15 @@ const yaml: Readonly<Record<string, (rows: readonly Row[]) => string>> = {
     }),
 };
 
-test.each(
-  sample(Object.entries(yaml), 1),
-)("a YAML export from %s gets the same diagnosis as the original logs", async (_, write) => {
-  for (const files of recordings)
-    expect(await summarizeDiagnosis({ "export.yaml": write(rowsOf(files)) })).toEqual(await summarizeDiagnosis(files));
-});
+test.each(sample(Object.entries(yaml), 1))(
+  "a YAML export from %s gets the same diagnosis as the original logs",
+  async (_, write) => {
+    for (const files of recordings)
+      expect(await summarizeDiagnosis({ "export.yaml": write(rowsOf(files)) })).toEqual(
+        await summarizeDiagnosis(files),
+      );
+  },
+);
 
 test("consecutive objects pretty-printed by jq are read with their line numbers", async () => {
   const [, files = {}] = recordings;

@@ -52,21 +52,22 @@ async function traceLayout(layout: Layout): Promise<Event[]> {
   return events.map(({ at, log, logs, ...event }) => event);
 }
 
-test.each(
-  sample(Object.entries({ ...coarseLayouts, ...timelessLayouts })),
-)("the same lines are read without milliseconds or without timestamps: %s", async (_, layout) => {
-  for (const { file, text } of logs) {
-    const sid = /\d+/.exec(file)?.[0] as string;
-    const { records } = await read(
-      `${parseRecordedLog(text)
-        .flatMap((line) => layout(line, sid))
-        .join("\n")}\n`,
-      { file },
-    );
-    const said = ({ sid, entry, cause }: (typeof records)[number]) => ({ sid, entry, cause });
-    expect(records.map(said)).toEqual((await readOriginal(text)).map(said));
-  }
-});
+test.each(sample(Object.entries({ ...coarseLayouts, ...timelessLayouts })))(
+  "the same lines are read without milliseconds or without timestamps: %s",
+  async (_, layout) => {
+    for (const { file, text } of logs) {
+      const sid = /\d+/.exec(file)?.[0] as string;
+      const { records } = await read(
+        `${parseRecordedLog(text)
+          .flatMap((line) => layout(line, sid))
+          .join("\n")}\n`,
+        { file },
+      );
+      const said = ({ sid, entry, cause }: (typeof records)[number]) => ({ sid, entry, cause });
+      expect(records.map(said)).toEqual((await readOriginal(text)).map(said));
+    }
+  },
+);
 
 /** Returns, for each election, the LOOKING servers with their reasons, and the outcome. */
 async function listElections(layout: Layout): Promise<Event[]> {
@@ -78,19 +79,21 @@ async function listElections(layout: Layout): Promise<Event[]> {
   });
 }
 
-test.each(
-  sample(Object.entries(coarseLayouts), 2),
-)("the elections are the same without milliseconds: %s", async (_, layout) => {
-  expect(await listElections(layout)).toEqual(await listElections(apacheLayout));
-});
+test.each(sample(Object.entries(coarseLayouts), 2))(
+  "the elections are the same without milliseconds: %s",
+  async (_, layout) => {
+    expect(await listElections(layout)).toEqual(await listElections(apacheLayout));
+  },
+);
 
-test.each(
-  sample(Object.entries(timelessLayouts), 2),
-)("the leaders are the same without timestamps: %s", async (_, layout) => {
-  const leaders = async (layout: Layout) =>
-    (await listElections(layout)).map(({ outcome }) => outcome as Event).filter(({ kind }) => kind === "elected");
-  expect(await leaders(layout)).toEqual(await leaders(apacheLayout));
-});
+test.each(sample(Object.entries(timelessLayouts), 2))(
+  "the leaders are the same without timestamps: %s",
+  async (_, layout) => {
+    const leaders = async (layout: Layout) =>
+      (await listElections(layout)).map(({ outcome }) => outcome as Event).filter(({ kind }) => kind === "elected");
+    expect(await leaders(layout)).toEqual(await leaders(apacheLayout));
+  },
+);
 
 test("a numeric timestamp is shown like the others", async () => {
   const log = (stamp: string) => `${stamp} INFO New election. My id = 1, proposed zxid=0x0\n`;
@@ -182,28 +185,29 @@ describe("rearranged lines", () => {
   });
 });
 
-test.each(
-  Object.entries(serverNamePrefixes),
-)("servers without ids in one log are identified by name: %s", async (_, name) => {
-  const confluent = (line: RecordedEntry) =>
-    `[${line.at}] ${line.level} ${line.message} (org.apache.zookeeper.server.quorum.QuorumPeer)`;
-  const all = logs.map(({ file, text }) => {
-    const lines = parseRecordedLog(text).filter(({ message }) => !/my ?id/i.test(message));
-    return { sid: /\d+/.exec(file)?.[0] as string, lines };
-  });
-  const { records, warnings } = await read(interleaveLogs(all, confluent, (line, sid) => name(Number(sid), line)));
-  const counted = (sid: string) => records.filter((record) => record.sid === Number(sid)).length;
-  const expected = await Promise.all(
-    all.map(async ({ sid, lines }) => {
-      const own = await read(lines.flatMap((line) => [confluent(line), ...line.below, ""]).join("\n"), {
-        file: `zk${sid}.log`,
-      });
-      return [sid, own.records.length];
-    }),
-  );
-  expect(all.map(({ sid }) => [sid, counted(sid)])).toEqual(expected);
-  expect(warnings.filter(({ kind }) => kind === "assumed-server")).toHaveLength(all.length);
-});
+test.each(Object.entries(serverNamePrefixes))(
+  "servers without ids in one log are identified by name: %s",
+  async (_, name) => {
+    const confluent = (line: RecordedEntry) =>
+      `[${line.at}] ${line.level} ${line.message} (org.apache.zookeeper.server.quorum.QuorumPeer)`;
+    const all = logs.map(({ file, text }) => {
+      const lines = parseRecordedLog(text).filter(({ message }) => !/my ?id/i.test(message));
+      return { sid: /\d+/.exec(file)?.[0] as string, lines };
+    });
+    const { records, warnings } = await read(interleaveLogs(all, confluent, (line, sid) => name(Number(sid), line)));
+    const counted = (sid: string) => records.filter((record) => record.sid === Number(sid)).length;
+    const expected = await Promise.all(
+      all.map(async ({ sid, lines }) => {
+        const own = await read(lines.flatMap((line) => [confluent(line), ...line.below, ""]).join("\n"), {
+          file: `zk${sid}.log`,
+        });
+        return [sid, own.records.length];
+      }),
+    );
+    expect(all.map(({ sid }) => [sid, counted(sid)])).toEqual(expected);
+    expect(warnings.filter(({ kind }) => kind === "assumed-server")).toHaveLength(all.length);
+  },
+);
 
 describe("a JSON line with more than a message", () => {
   const object = (sid: number, message: string, stack = "") =>

@@ -85,27 +85,32 @@ describe.each(
     }
   });
 
-  test.for(indexedKeys(prefixes))("the records are the same with all servers in one log, after the prefix: %s", async ([
-    name,
-    at,
-  ], { skip }) => {
-    const prefix = prefixes[name] as (line: RecordedEntry, sid: string) => string;
-    const named = /compose|prefix|syslog|journald/.test(name);
-    const all = logs.map(({ file, text }) => ({ sid: /\d+/.exec(file)?.[0] as string, lines: parseRecordedLog(text) }));
-    const expected = await Promise.all(logs.map(async ({ text }) => (await readOriginal(text)).map(comparableFields)));
-    // If the prefix has no server name, only `myid` identifies a line's server. Skip recordings with duplicate ids.
-    if (!named && new Set(expected.flat().map(({ sid }) => sid)).size < logs.length) skip();
-    const log = interleaveLogs(all, layoutOf(named ? pickCyclically(prefixed, at + turn) : "Apache's"), prefix);
-    const { records } = await read(log, { year: 2026 });
-    const streams = new Set(records.map(({ stream }) => stream));
-    expect(streams.size).toBe(logs.length);
-    const byStream = [...streams].map((stream) =>
-      records.filter((record) => record.stream === stream).map(comparableFields),
-    );
-    const key = (one: readonly unknown[]) => JSON.stringify(one, (_, it) => (typeof it === "bigint" ? `${it}` : it));
-    expect(byStream.map(key).sort()).toEqual(expected.map(key).sort());
-    expect(records.map(({ line }) => line)).toEqual(records.map(({ line }) => line).sort((a, b) => a - b));
-  });
+  test.for(indexedKeys(prefixes))(
+    "the records are the same with all servers in one log, after the prefix: %s",
+    async ([name, at], { skip }) => {
+      const prefix = prefixes[name] as (line: RecordedEntry, sid: string) => string;
+      const named = /compose|prefix|syslog|journald/.test(name);
+      const all = logs.map(({ file, text }) => ({
+        sid: /\d+/.exec(file)?.[0] as string,
+        lines: parseRecordedLog(text),
+      }));
+      const expected = await Promise.all(
+        logs.map(async ({ text }) => (await readOriginal(text)).map(comparableFields)),
+      );
+      // If the prefix has no server name, only `myid` identifies a line's server. Skip recordings with duplicate ids.
+      if (!named && new Set(expected.flat().map(({ sid }) => sid)).size < logs.length) skip();
+      const log = interleaveLogs(all, layoutOf(named ? pickCyclically(prefixed, at + turn) : "Apache's"), prefix);
+      const { records } = await read(log, { year: 2026 });
+      const streams = new Set(records.map(({ stream }) => stream));
+      expect(streams.size).toBe(logs.length);
+      const byStream = [...streams].map((stream) =>
+        records.filter((record) => record.stream === stream).map(comparableFields),
+      );
+      const key = (one: readonly unknown[]) => JSON.stringify(one, (_, it) => (typeof it === "bigint" ? `${it}` : it));
+      expect(byStream.map(key).sort()).toEqual(expected.map(key).sort());
+      expect(records.map(({ line }) => line)).toEqual(records.map(({ line }) => line).sort((a, b) => a - b));
+    },
+  );
 });
 
 describe("times", () => {

@@ -183,15 +183,15 @@ describe("the logs leave the members open", () => {
 });
 
 describe("earlier outages", () => {
-  test.each([
-    byReconfig,
-    byRestarts,
-  ])("%s: the stop of a leader that was removed later stays the cause", async (name) => {
-    for (const config of [{}, { "zoo.cfg": configOf([2, 3, 6]) }]) {
-      const { incidents } = await diagnose({ ...logsOf(name), ...config });
-      expect(incidents[0]).toMatchObject({ kind: "outage", sids: [5], cause: "stopped" });
-    }
-  });
+  test.each([byReconfig, byRestarts])(
+    "%s: the stop of a leader that was removed later stays the cause",
+    async (name) => {
+      for (const config of [{}, { "zoo.cfg": configOf([2, 3, 6]) }]) {
+        const { incidents } = await diagnose({ ...logsOf(name), ...config });
+        expect(incidents[0]).toMatchObject({ kind: "outage", sids: [5], cause: "stopped" });
+      }
+    },
+  );
 
   test("only those that had too few of the voters of their time say so", async () => {
     const { incidents } = await diagnose(momentOf(byRestarts, "killed 1").logs);
@@ -238,10 +238,11 @@ test.each([
 
 const changesMembers = /reconfig|-members?$|members-disagree|left-behind|promoted|unlisted|split-brain|swapped-ids/;
 
-test.each(
-  sample(recordingFolders.filter((folder) => !changesMembers.test(folder))),
-)("a server that is only down, hung or cut off is not taken for removed: %s", async (folder) => {
-  const logs = readLogs(folder);
-  expect(await print("diagnose", logs, "--json")).not.toContain("mayBeRemoved");
-  expect(await listsIn(logs)).toHaveLength(1);
-});
+test.each(sample(recordingFolders.filter((folder) => !changesMembers.test(folder))))(
+  "a server that is only down, hung or cut off is not taken for removed: %s",
+  async (folder) => {
+    const logs = readLogs(folder);
+    expect(await print("diagnose", logs, "--json")).not.toContain("mayBeRemoved");
+    expect(await listsIn(logs)).toHaveLength(1);
+  },
+);

@@ -10,20 +10,19 @@ async function listTimes(log: readonly string[]): Promise<string[]> {
   return elections.map(({ start }) => start.at);
 }
 
-test.each([
-  "",
-  "zk1 | ",
-  "[pod/zk-0/zk] ",
-])("a line that has lost its beginning invents no election, with the prefix '%s'", async (prefix) => {
-  const log = lines.map((line) => prefix + line);
-  const at = log.findLastIndex((line) => line.includes("Notification: my state:LOOKING"));
-  const line = log[at] ?? "";
-  const expected = await listTimes(log);
-  expect(expected.length).toBeGreaterThan(1);
-  const wrong: string[] = [];
-  for (let cut = 1; cut < line.indexOf("Notification: "); cut++) {
-    const times = await listTimes(log.with(at, line.slice(cut)));
-    if (String(times) !== String(expected)) wrong.push(`${line.slice(cut, cut + 30)}: ${times}`);
-  }
-  expect(wrong).toEqual([]);
-});
+test.each(["", "zk1 | ", "[pod/zk-0/zk] "])(
+  "a line that has lost its beginning invents no election, with the prefix '%s'",
+  async (prefix) => {
+    const log = lines.map((line) => prefix + line);
+    const at = log.findLastIndex((line) => line.includes("Notification: my state:LOOKING"));
+    const line = log[at] ?? "";
+    const expected = await listTimes(log);
+    expect(expected.length).toBeGreaterThan(1);
+    const wrong: string[] = [];
+    for (let cut = 1; cut < line.indexOf("Notification: "); cut++) {
+      const times = await listTimes(log.with(at, line.slice(cut)));
+      if (String(times) !== String(expected)) wrong.push(`${line.slice(cut, cut + 30)}: ${times}`);
+    }
+    expect(wrong).toEqual([]);
+  },
+);

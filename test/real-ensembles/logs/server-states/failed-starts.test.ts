@@ -16,21 +16,22 @@ async function explainBriefly(files: Record<string, string>): Promise<string> {
   return (await run(["explain", ...Object.keys(files), "--brief"], { files })).out;
 }
 
-test.each(
-  sample(readdirSync(recordings), 2),
-)("after a kill and a failed start (%s), the kill is the cause", async (name) => {
-  const files = readLogs(name);
-  const { incidents, findings } = await diagnoseFiles(files);
-  expect(incidents.map(({ kind, cause }) => `${kind} ${cause}`)).toEqual([
-    "outage stopped",
-    "absence stopped",
-    "absence stopped",
-  ]);
-  // The recipes wait 20 s and 35 s before the failing starts.
-  expect([incidents[1]?.ms, incidents[2]?.ms]).toSatisfy(([first, second]) => first > 20_000 && second > 35_000);
-  expect(findings.filter(({ severity, past }) => severity !== "note" && !past)).toEqual([]);
-  expect(await explainBriefly(files)).toMatch(/^S\d leads: (?!.*same time)/);
-});
+test.each(sample(readdirSync(recordings), 2))(
+  "after a kill and a failed start (%s), the kill is the cause",
+  async (name) => {
+    const files = readLogs(name);
+    const { incidents, findings } = await diagnoseFiles(files);
+    expect(incidents.map(({ kind, cause }) => `${kind} ${cause}`)).toEqual([
+      "outage stopped",
+      "absence stopped",
+      "absence stopped",
+    ]);
+    // The recipes wait 20 s and 35 s before the failing starts.
+    expect([incidents[1]?.ms, incidents[2]?.ms]).toSatisfy(([first, second]) => first > 20_000 && second > 35_000);
+    expect(findings.filter(({ severity, past }) => severity !== "note" && !past)).toEqual([]);
+    expect(await explainBriefly(files)).toMatch(/^S\d leads: (?!.*same time)/);
+  },
+);
 
 /** Leader S3 is killed at 11:53:12. Its next process logs from 11:53:37 on, and the repaired one from 11:53:45. */
 function replaceFailedStart(lines: string, isRepaired: boolean): Record<string, string> {
@@ -57,22 +58,22 @@ test.each(Object.entries(otherFailures))("%s does not hide the stop before it", 
   expect(await explainBriefly(files)).not.toContain("same time");
 });
 
-test.each([
-  true,
-  false,
-])("without the peers' logs, a failed start does not date the stop (repaired: %s)", async (isRepaired) => {
-  const log = replaceFailedStart(`${prefix}Invalid config, exiting abnormally`, isRepaired)["zookeeper-3.log"] ?? "";
-  const { out } = await run(["trace", "zookeeper-3.log", "--all"], { files: { "zookeeper-3.log": log } });
-  const events = out
-    .trim()
-    .split("\n")
-    .map((line) => JSON.parse(line));
-  expect(events.filter(({ sid, to }) => sid === 3 && to === "DOWN")).toMatchObject([
-    { at: "2027-01-05 11:53:37,500", bound: "latest" },
-  ]);
-  const { incidents } = await diagnoseFiles({ "zookeeper-3.log": log });
-  expect(incidents.flatMap(({ events: steps }) => steps.map(({ kind }) => kind))).not.toContain("stopped");
-});
+test.each([true, false])(
+  "without the peers' logs, a failed start does not date the stop (repaired: %s)",
+  async (isRepaired) => {
+    const log = replaceFailedStart(`${prefix}Invalid config, exiting abnormally`, isRepaired)["zookeeper-3.log"] ?? "";
+    const { out } = await run(["trace", "zookeeper-3.log", "--all"], { files: { "zookeeper-3.log": log } });
+    const events = out
+      .trim()
+      .split("\n")
+      .map((line) => JSON.parse(line));
+    expect(events.filter(({ sid, to }) => sid === 3 && to === "DOWN")).toMatchObject([
+      { at: "2027-01-05 11:53:37,500", bound: "latest" },
+    ]);
+    const { incidents } = await diagnoseFiles({ "zookeeper-3.log": log });
+    expect(incidents.flatMap(({ events: steps }) => steps.map(({ kind }) => kind))).not.toContain("stopped");
+  },
+);
 
 test.each([
   ["en", /No client could write.*S3 took no part in the ensemble for 39 s.*S1 served no clients/s],

@@ -200,26 +200,26 @@ test("no write is lost if three of five voters are emptied, and only one of the 
   await expectOrderKeeps(deployment, await diagnose(deployment), nodes);
 });
 
-test.each([
-  [[2, 3]],
-  [[2]],
-])("no write is lost if two volumes are not mounted, and those of %j return", async (found) => {
-  const deployment = await Deployment.create(3);
-  const nodes = await writeAndStop(deployment, [1]);
-  const myidOf = (sid: number) => join(deployment.dataDir(sid), "myid");
-  const volumes = new Map([2, 3].map((sid) => [sid, deployment.moveData(sid)]));
-  for (const sid of volumes.keys()) fs.rmSync(myidOf(sid));
-  await deployment.startAndFail([2, 3]);
-  await startInVain(deployment, [1]);
+test.each([[[2, 3]], [[2]]])(
+  "no write is lost if two volumes are not mounted, and those of %j return",
+  async (found) => {
+    const deployment = await Deployment.create(3);
+    const nodes = await writeAndStop(deployment, [1]);
+    const myidOf = (sid: number) => join(deployment.dataDir(sid), "myid");
+    const volumes = new Map([2, 3].map((sid) => [sid, deployment.moveData(sid)]));
+    for (const sid of volumes.keys()) fs.rmSync(myidOf(sid));
+    await deployment.startAndFail([2, 3]);
+    await startInVain(deployment, [1]);
 
-  const report = await diagnose(deployment);
-  expect(report).toContain("Fix: If the server ran before, first check that its data volume is mounted.");
-  deployment.makeRepairs = () => {
-    for (const sid of found) deployment.replaceData(sid, volumes.get(sid));
-    for (const sid of volumes.keys()) fs.writeFileSync(myidOf(sid), `${sid}\n`);
-  };
-  await expectOrderKeeps(deployment, report, nodes);
-});
+    const report = await diagnose(deployment);
+    expect(report).toContain("Fix: If the server ran before, first check that its data volume is mounted.");
+    deployment.makeRepairs = () => {
+      for (const sid of found) deployment.replaceData(sid, volumes.get(sid));
+      for (const sid of volumes.keys()) fs.writeFileSync(myidOf(sid), `${sid}\n`);
+    };
+    await expectOrderKeeps(deployment, report, nodes);
+  },
+);
 
 test("no write is lost if two disks are full, and only the third has the last writes", async () => {
   const deployment = await Deployment.create(3);

@@ -40,15 +40,20 @@ function findDisagreements(real: readonly Measured[], simulated: readonly Measur
   return [...outcomes, ...medians, ...new Set(strangers.map((one) => `never a real leader: ${one}`))];
 }
 
-test.each(
-  sample(Object.entries(situations)),
-)("%s agrees with the real runs, as the docs say", async (name, situation) => {
-  const { real, simulated } = await measureBoth(name, situation);
-  expect(real).toHaveLength(situation.runs);
-  expect(findDisagreements(real, simulated, situation.knownGapMs)).toEqual([]);
-  const cells = times.map((what) => [real, simulated].map((runs) => median(runs.map((run) => run[what]))).join(" / "));
-  expect(documentedRows[Object.keys(situations).indexOf(name)]).toContain(`| ${real.length} | ${cells.join(" | ")} |`);
-});
+test.each(sample(Object.entries(situations)))(
+  "%s agrees with the real runs, as the docs say",
+  async (name, situation) => {
+    const { real, simulated } = await measureBoth(name, situation);
+    expect(real).toHaveLength(situation.runs);
+    expect(findDisagreements(real, simulated, situation.knownGapMs)).toEqual([]);
+    const cells = times.map((what) =>
+      [real, simulated].map((runs) => median(runs.map((run) => run[what]))).join(" / "),
+    );
+    expect(documentedRows[Object.keys(situations).indexOf(name)]).toContain(
+      `| ${real.length} | ${cells.join(" | ")} |`,
+    );
+  },
+);
 
 test.each(
   sample(
@@ -60,16 +65,15 @@ test.each(
   expect(Math.abs(realMs - pingIntervalMs(sessionMsOf(scenario)))).toBeLessThan(100);
 });
 
-test.each([
-  "etcd-leader-isolated",
-  "etcd-followers-killed",
-  "etcd-link-cut-no-pre-vote",
-])("%s disagrees with the real runs without check quorum", async (name) => {
-  const situation = situations[name] as Situation;
-  const scenario = { ...situation.scenario, raft: { ...situation.scenario.raft, checkQuorum: false } };
-  const { real, simulated } = await measureBoth(name, { ...situation, scenario });
-  expect(findDisagreements(real, simulated)).not.toEqual([]);
-});
+test.each(["etcd-leader-isolated", "etcd-followers-killed", "etcd-link-cut-no-pre-vote"])(
+  "%s disagrees with the real runs without check quorum",
+  async (name) => {
+    const situation = situations[name] as Situation;
+    const scenario = { ...situation.scenario, raft: { ...situation.scenario.raft, checkQuorum: false } };
+    const { real, simulated } = await measureBoth(name, { ...situation, scenario });
+    expect(findDisagreements(real, simulated)).not.toEqual([]);
+  },
+);
 
 test("every built-in scenario of Curator and the znode race is recorded", () => {
   const builtins = builtinScenarios().filter(({ protocol }) => protocol === "curator" || protocol === "znode-race");

@@ -178,19 +178,20 @@ const questionsByMisunderstanding: Record<string, readonly string[]> = {
   "largest-sid": ["myid 大的优先吗", "Does the highest myid always win?"],
 };
 
-test.each(
-  Object.entries(questionsByMisunderstanding),
-)("the answer %s is found by reworded questions", async (id, phrases) => {
-  for (const phrase of phrases) {
-    const { code, out } = await run(["rules", phrase, "--json"]);
-    expect(code, phrase).toBe(0);
-    const { misunderstandings = [], myths = [] } = JSON.parse(out) as Record<string, { id: string }[]>;
-    expect(
-      [...misunderstandings, ...myths].map((one) => one.id),
-      phrase,
-    ).toEqual([id]);
-  }
-});
+test.each(Object.entries(questionsByMisunderstanding))(
+  "the answer %s is found by reworded questions",
+  async (id, phrases) => {
+    for (const phrase of phrases) {
+      const { code, out } = await run(["rules", phrase, "--json"]);
+      expect(code, phrase).toBe(0);
+      const { misunderstandings = [], myths = [] } = JSON.parse(out) as Record<string, { id: string }[]>;
+      expect(
+        [...misunderstandings, ...myths].map((one) => one.id),
+        phrase,
+      ).toEqual([id]);
+    }
+  },
+);
 
 test("a common misunderstanding can answer a question", async () => {
   for (const phrase of ["reads", "read only", "Can clients read during an election?"]) {

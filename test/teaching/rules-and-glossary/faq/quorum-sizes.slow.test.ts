@@ -44,12 +44,13 @@ const questionsWithCounts: readonly (readonly [answer: string, ...phrases: reado
   ],
 ];
 
-test.each(
-  questionsWithCounts,
-)("%s: the answer is computed from the numbers in the question", async (answer, ...phrases) => {
-  for (const phrase of phrases)
-    expect((await run(["rules", phrase])).out.split(/ {2}zk-elect|\n/)[0], phrase).toBe(answer);
-});
+test.each(questionsWithCounts)(
+  "%s: the answer is computed from the numbers in the question",
+  async (answer, ...phrases) => {
+    for (const phrase of phrases)
+      expect((await run(["rules", phrase])).out.split(/ {2}zk-elect|\n/)[0], phrase).toBe(answer);
+  },
+);
 
 test("no quorum is computed from numbers that are not counts of equally weighted voters", async () => {
   for (const phrase of [

@@ -149,7 +149,7 @@ function isOnlyLogLine(line: string): boolean {
 export function blankOutLogLines(text: string): string {
   let result = "";
   let copiedUpTo = 0;
-  for (let start = 0; start < text.length; ) {
+  for (let start = 0; start < text.length;) {
     const next = text.indexOf("\n", start);
     const end = next < 0 ? text.length : next;
     const line = text.slice(start, end);

@@ -134,11 +134,14 @@ test.each<Case<object[]>>([
       { kind: "passed-over", sid: 3, leader: 2 },
     ],
   ],
-])("a late server with the best vote has one note for each leader that it missed: it %s", (_, script, ensemble, notes) => {
-  const view = traceOf(script, ensemble);
-  const found = findElectionStatements(view, findRowsOfAllSteps(view));
-  expect(found.filter(({ kind }) => kind === "late-votes" || kind === "passed-over")).toMatchObject(notes);
-});
+])(
+  "a late server with the best vote has one note for each leader that it missed: it %s",
+  (_, script, ensemble, notes) => {
+    const view = traceOf(script, ensemble);
+    const found = findElectionStatements(view, findRowsOfAllSteps(view));
+    expect(found.filter(({ kind }) => kind === "late-votes" || kind === "passed-over")).toMatchObject(notes);
+  },
+);
 
 test.each([
   ["too few voters run", "S4 DOWN crash; S3 DOWN crash; S2 DOWN crash", 0],

@@ -27,11 +27,14 @@ test.each<[string, string, number[]]>([
     `${cutsOff([1])}; ${cutsOff([1, 2])}; ${cutsOff([3], "S1 joins 5; S2 joins 5; settled 5")}`,
     [2, 3],
   ],
-])("a slide has the last two notes on servers without their leader, and names one of several steps: %s", (_, script, steps) => {
-  const [rule, ...notes] = slideResultOf(script, fiveLed);
-  expect(rule).toBe(messages.rules.plain);
-  expect(notes.map((note) => Number(/step (\d)/i.exec(note)?.[1] ?? 0))).toEqual(steps);
-});
+])(
+  "a slide has the last two notes on servers without their leader, and names one of several steps: %s",
+  (_, script, steps) => {
+    const [rule, ...notes] = slideResultOf(script, fiveLed);
+    expect(rule).toBe(messages.rules.plain);
+    expect(notes.map((note) => Number(/step (\d)/i.exec(note)?.[1] ?? 0))).toEqual(steps);
+  },
+);
 
 test.each([
   ["a kept quorum", 'step {"fail":[2]}; S2 DOWN crash; settled 5'],

@@ -141,9 +141,12 @@ test.each<Case<string | undefined>>([
   ["it has its candidate's data", allVote, {}, undefined],
   ["it has another zxid", `${allStart}; S1 votes 3 8`, {}, "zxid"],
   ["logs show that", `${allStart}; S1 votes 3 8`, logs, undefined],
-])("an adopted vote is outdated only in a simulation in which its candidate has moved on: %s", (_, script, ensemble, field) => {
-  expect(rowsOf(script, ensemble)[1]?.changes[0]?.outdated).toBe(field);
-});
+])(
+  "an adopted vote is outdated only in a simulation in which its candidate has moved on: %s",
+  (_, script, ensemble, field) => {
+    expect(rowsOf(script, ensemble)[1]?.changes[0]?.outdated).toBe(field);
+  },
+);
 
 test.each<Case<[number, number, boolean][]>>([
   [
@@ -170,7 +173,10 @@ test.each<Case<[number, number, boolean][]>>([
   ["one side has a quorum", `${split}; ${allVote}`, {}, [[3, 3, true]]],
   ["a server votes for the leader", "S1 starts left; S1 votes 3", led, [[3, 3, false]]],
   ["the members are guessed", allVote, { fields: { 1: { inferred: ["role"] } } }, [[3, 3, false]]],
-])("the last row counts each candidate's support, and checks only a quorum of votes: %s", (_, script, ensemble, counts) => {
-  const support = rowsOf(script, ensemble).at(-1)?.support;
-  expect(support?.map(({ vote, have, isEnough }) => [vote.leader, have, isEnough])).toEqual(counts);
-});
+])(
+  "the last row counts each candidate's support, and checks only a quorum of votes: %s",
+  (_, script, ensemble, counts) => {
+    const support = rowsOf(script, ensemble).at(-1)?.support;
+    expect(support?.map(({ vote, have, isEnough }) => [vote.leader, have, isEnough])).toEqual(counts);
+  },
+);

@@ -263,13 +263,16 @@ test.each<Case<string[]>>([
   ["different epochs meet", `${wait}; ${allVote}`, { fields: { 3: { epoch: 2 } } }, ["peerEpoch"]],
   ["a different epoch never votes", `${wait}; ${twoVote}`, { fields: { 3: { epoch: 2 } } }, []],
   ["logs have different epochs", allVote, { ...logs, fields: { 3: { epoch: 2 } } }, []],
-])("the table has rows of zxids or epochs only where they are needed, and gets them once: %s", (_, script, ensemble, fields) => {
-  const view = traceOf(script, ensemble);
-  const steps = addDataRows(findRowsOfAllSteps(view), view);
-  const rows = steps.flatMap((step) => step.rows);
-  expect(rows.flatMap(({ data = [] }) => data.map(({ field }) => field))).toEqual(fields);
-  expect(showOrigins(steps, view)).toEqual(steps);
-});
+])(
+  "the table has rows of zxids or epochs only where they are needed, and gets them once: %s",
+  (_, script, ensemble, fields) => {
+    const view = traceOf(script, ensemble);
+    const steps = addDataRows(findRowsOfAllSteps(view), view);
+    const rows = steps.flatMap((step) => step.rows);
+    expect(rows.flatMap(({ data = [] }) => data.map(({ field }) => field))).toEqual(fields);
+    expect(showOrigins(steps, view)).toEqual(steps);
+  },
+);
 
 const getsWrites = 'S1 syncs {"leader":3,"mode":"DIFF","zxid":"0x4"}; S1 saves 3; S1 serves 3';
 const afterVotes = `${wait}; S1 starts left; S1 votes 3; S1 joins 3; ${getsWrites}`;

@@ -132,19 +132,22 @@ test("the votes of a finished election show who else follows", async () => {
 test.each([
   [10, 1],
   [11, 0],
-])("a server was left out if it joined two minutes after a peer first named the leader: at %i s", async (seconds, count) => {
-  const lines = [
-    looks,
-    seconds,
-    following,
-    repeat(timeout(60000), 70, 130),
-    following,
-    leading,
-    "FOLLOWING",
-    broadcast,
-  ];
-  expect(await findAll("left-out", lines)).toHaveLength(count);
-});
+])(
+  "a server was left out if it joined two minutes after a peer first named the leader: at %i s",
+  async (seconds, count) => {
+    const lines = [
+      looks,
+      seconds,
+      following,
+      repeat(timeout(60000), 70, 130),
+      following,
+      leading,
+      "FOLLOWING",
+      broadcast,
+    ];
+    expect(await findAll("left-out", lines)).toHaveLength(count);
+  },
+);
 
 /** S2 and S1 are both LOOKING for a minute. S1 hears S2, and logs its own vote each time that it sends one. */
 async function silencesOf(lines: Line, sentAt = [0, 10, 20, 30, 40, 50, 60]) {

@@ -194,16 +194,15 @@ describe("containers without a server list", () => {
   const client = (address: string) =>
     `  kafka:\n    image: kafka\n    environment:\n      KAFKA_ZOOKEEPER_CONNECT: ${address}\n`;
 
-  test.each([
-    "zookeeper:3.8",
-    "wurstmeister/zookeeper",
-    "bitnami/zookeeper:3.9",
-  ])("containers of %s are reported only if a client lists them together", async (image) => {
-    expect(await summariseFindings(stack(image))).toEqual([]);
-    expect(await summariseFindings(stack(image, "", client("zk1:2181,zk2:2181")))).toEqual([
-      "no-server-list undefined",
-    ]);
-  });
+  test.each(["zookeeper:3.8", "wurstmeister/zookeeper", "bitnami/zookeeper:3.9"])(
+    "containers of %s are reported only if a client lists them together",
+    async (image) => {
+      expect(await summariseFindings(stack(image))).toEqual([]);
+      expect(await summariseFindings(stack(image, "", client("zk1:2181,zk2:2181")))).toEqual([
+        "no-server-list undefined",
+      ]);
+    },
+  );
 
   test("are not reported if an env file or a volume may supply the list", async () => {
     const withClient = (more: string) => summariseFindings(stack("zookeeper:3.8", more, client("zk1:2181,zk2:2181")));

@@ -237,19 +237,19 @@ testRule("not-listening", {
   ],
 });
 
-test.each([
-  "first",
-  "last",
-])("a partition explains failed connections in a log without an id that is given %s", async (place) => {
-  const leader = logOf(3, ...leaderEntries, [
-    20,
-    "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3, 1] ]",
-  ]);
-  const calls = [25, 45, 65].map((seconds) => timedOutEntry(seconds, 3));
-  const timeout = lostLeaderEntry(20, "java.net.SocketTimeoutException: Read timed out");
-  const follower = logOf(5, timeout, ...calls).replaceAll("[myid:5]", "[myid:]");
-  const logs = place === "first" ? { "a.log": follower, "b.log": leader } : { "b.log": leader, "a.log": follower };
-  const { findings, explained } = await diagnoseTexts({ "zoo.cfg": cfg([1, 2, 3, 4, 5]), ...logs });
-  expect(findings).toMatchObject([{ kind: "partition" }]);
-  expect(explained).toMatchObject([{ kind: "unreachable", sids: [], peers: [3] }]);
-});
+test.each(["first", "last"])(
+  "a partition explains failed connections in a log without an id that is given %s",
+  async (place) => {
+    const leader = logOf(3, ...leaderEntries, [
+      20,
+      "Shutdown called. For the reason Not sufficient followers synced, only synced with sids: [ [3, 1] ]",
+    ]);
+    const calls = [25, 45, 65].map((seconds) => timedOutEntry(seconds, 3));
+    const timeout = lostLeaderEntry(20, "java.net.SocketTimeoutException: Read timed out");
+    const follower = logOf(5, timeout, ...calls).replaceAll("[myid:5]", "[myid:]");
+    const logs = place === "first" ? { "a.log": follower, "b.log": leader } : { "b.log": leader, "a.log": follower };
+    const { findings, explained } = await diagnoseTexts({ "zoo.cfg": cfg([1, 2, 3, 4, 5]), ...logs });
+    expect(findings).toMatchObject([{ kind: "partition" }]);
+    expect(explained).toMatchObject([{ kind: "unreachable", sids: [], peers: [3] }]);
+  },
+);

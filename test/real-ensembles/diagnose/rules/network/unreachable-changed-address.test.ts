@@ -28,12 +28,12 @@ test("a changed address is the only finding if servers still connect to the old 
   ]);
 });
 
-test.each([
-  "zk-0.zk-hs/10.2.1.8",
-  "0.0.0.0/0.0.0.0",
-])("an address does not count as changed if the server listens at %s", async (bound) => {
-  expect((await diagnoseWithBindAddress(bound))[0]).toMatchObject({ kind: "unreachable", movedTo: null });
-});
+test.each(["zk-0.zk-hs/10.2.1.8", "0.0.0.0/0.0.0.0"])(
+  "an address does not count as changed if the server listens at %s",
+  async (bound) => {
+    expect((await diagnoseWithBindAddress(bound))[0]).toMatchObject({ kind: "unreachable", movedTo: null });
+  },
+);
 
 test("a changed address is reported together with the servers that do not connect back", async () => {
   const drops = [0.2, 10, 40].map(

@@ -104,16 +104,19 @@ test("a supervisor's log may end before its server is back", async () => {
 test.each([
   [60, [{ sids: [3], thread: true, flaw: "bug", reason: expect.stringContaining("it broke") }]],
   [15, []],
-])("a leader without its request thread is reported if it goes on leading: until second %i", async (seconds, expected) => {
-  const files = serverLog(
-    3,
-    ...leads(0, 3),
-    [10, "Unexpected exception", "java.lang.IllegalStateException: it broke"],
-    [10, "PrepRequestProcessor exited loop!"],
-    notificationEntry(seconds, 1),
-  );
-  expect(await listed("ended", files)).toMatchObject(expected);
-});
+])(
+  "a leader without its request thread is reported if it goes on leading: until second %i",
+  async (seconds, expected) => {
+    const files = serverLog(
+      3,
+      ...leads(0, 3),
+      [10, "Unexpected exception", "java.lang.IllegalStateException: it broke"],
+      [10, "PrepRequestProcessor exited loop!"],
+      notificationEntry(seconds, 1),
+    );
+    expect(await listed("ended", files)).toMatchObject(expected);
+  },
+);
 
 test("servers that left at different times are reported apart", async () => {
   const connects = [1, 2, 4, 5].map(

@@ -276,17 +276,20 @@ test.each([
   ["a whole log", 3, 1],
   ["a whole log", 1, 0],
   ["an excerpt", 1, 1],
-])("a follower that is still connecting gives the leader time to open its port: %s, %i s", async (input, seconds, count) => {
-  const attempts = [1, 1 + seconds].map(
-    (time, tries): LogEntry => [
-      time,
-      `Unexpected exception, tries=${tries}, remaining init limit=19000, connecting to zk3/10.0.0.3:2888`,
-      refusal,
-    ],
-  );
-  const before = input === "an excerpt" ? [] : [startEntry(0, 1), ...joins(0)];
-  expect(await listed("cannot-follow", serverLog(1, ...before, ...attempts))).toHaveLength(count);
-});
+])(
+  "a follower that is still connecting gives the leader time to open its port: %s, %i s",
+  async (input, seconds, count) => {
+    const attempts = [1, 1 + seconds].map(
+      (time, tries): LogEntry => [
+        time,
+        `Unexpected exception, tries=${tries}, remaining init limit=19000, connecting to zk3/10.0.0.3:2888`,
+        refusal,
+      ],
+    );
+    const before = input === "an excerpt" ? [] : [startEntry(0, 1), ...joins(0)];
+    expect(await listed("cannot-follow", serverLog(1, ...before, ...attempts))).toHaveLength(count);
+  },
+);
 
 test("if a follower does not name its leader, that is the only server that leads", async () => {
   const files = {

@@ -201,15 +201,15 @@ describe("with the logs of real servers", () => {
   });
 });
 
-test.each([
-  "server.quorum.QuorumPeerConfig$",
-  "common.",
-])("a pasted %sConfigException is a failed start", async (place) => {
-  const { text } = await reportOf({
-    "paste.txt": `org.apache.zookeeper.${place}ConfigException: Address unresolved: zk2:x\n`,
-  });
-  expect(text).toContain("A server failed to start: Address unresolved: zk2:x.");
-});
+test.each(["server.quorum.QuorumPeerConfig$", "common."])(
+  "a pasted %sConfigException is a failed start",
+  async (place) => {
+    const { text } = await reportOf({
+      "paste.txt": `org.apache.zookeeper.${place}ConfigException: Address unresolved: zk2:x\n`,
+    });
+    expect(text).toContain("A server failed to start: Address unresolved: zk2:x.");
+  },
+);
 
 sampleEach([
   ["zk2:2888:3888;2181;2281", true],

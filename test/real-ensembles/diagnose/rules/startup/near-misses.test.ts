@@ -162,10 +162,17 @@ test.each([
 test.each([
   ["org.apache.zookeeper.common.X509Exception$SSLContextException: Failed to create KeyManager", 1],
   ["java.lang.IllegalStateException: it broke", 0],
-])("a channel that cannot be initialized is blamed on the key store only if that is named: %s", async (exception, count) => {
-  const files = serverLog(1, ...followerEntries, [9, "Failed to initialize a channel. Closing: [id: 0x1]", exception]);
-  expect(await listed("key-store", files)).toHaveLength(count);
-});
+])(
+  "a channel that cannot be initialized is blamed on the key store only if that is named: %s",
+  async (exception, count) => {
+    const files = serverLog(1, ...followerEntries, [
+      9,
+      "Failed to initialize a channel. Closing: [id: 0x1]",
+      exception,
+    ]);
+    expect(await listed("key-store", files)).toHaveLength(count);
+  },
+);
 
 testWording({ ...foreign, why: "family" }, ["去掉该选项"], { why: "denied" });
 

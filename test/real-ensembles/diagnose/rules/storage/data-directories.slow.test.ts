@@ -166,24 +166,19 @@ test.each(truth.filter(({ start }) => start === "alone"))("$input, on which a re
   expect(await findProblems(row.input)).toEqual({ code: kinds.length > 0 ? 1 : 4, err: "", kinds });
 });
 
-test.each([
-  "ahead-in-old-epoch",
-  "five-diverged",
-  "higher-epoch",
-  "reused-zxids",
-])("every start order of %s loses writes, which is a problem", async (input) => {
-  expect(await findProblems(input)).toEqual({ code: 1, err: "", kinds: ["newest-data"] });
-});
+test.each(["ahead-in-old-epoch", "five-diverged", "higher-epoch", "reused-zxids"])(
+  "every start order of %s loses writes, which is a problem",
+  async (input) => {
+    expect(await findProblems(input)).toEqual({ code: 1, err: "", kinds: ["newest-data"] });
+  },
+);
 
-test.each([
-  "one-wiped",
-  "leader-ahead",
-  "observers",
-  "two-wiped",
-  "ahead-in-old-epoch/zk1 ahead-in-old-epoch/zk2",
-])("%s does not show that every order loses writes", async (input) => {
-  expect(await findProblems(...input.split(" "))).toEqual({ code: 4, err: "", kinds: [] });
-});
+test.each(["one-wiped", "leader-ahead", "observers", "two-wiped", "ahead-in-old-epoch/zk1 ahead-in-old-epoch/zk2"])(
+  "%s does not show that every order loses writes",
+  async (input) => {
+    expect(await findProblems(...input.split(" "))).toEqual({ code: 4, err: "", kinds: [] });
+  },
+);
 
 test("the warning about the next start hides no other problem", async () => {
   const mntr = "zk_version\t3.8.0\nzk_server_state\tleader\nzk_synced_followers\t1\nzk_quorum_size\t3\n";
