@@ -17,7 +17,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
       - run: mkdir site && npm start -- playground -o site/index.html
       - uses: actions/upload-pages-artifact@v5
         with:

@@ -7,7 +7,7 @@ import { esbuildPlugin as traditionalPlugin } from "./generate-traditional-chine
 
 export const commonOptions = {
   bundle: true,
-  target: "node20",
+  target: "node26",
   legalComments: "none",
   metafile: true,
   plugins: [builtinsPlugin, pagePlugin, schemasPlugin, traditionalPlugin],

@@ -120,18 +120,17 @@ describe("the version of Node.js", () => {
     return { status, stderr };
   }
 
-  sampleEach([
-    ["18.20.5", "bin/zk-elect.cjs", "20"],
-    ["18.20.5", "src/build/check-node.cjs", "20.1"],
-    ["20.0.0", "src/build/check-node.cjs", "20.1"],
-  ])("%s is refused by %s in one line", (version, script, needed) => {
+  test.each([
+    ["25.9.0", "bin/zk-elect.cjs"],
+    ["25.9.0", "src/build/check-node.cjs"],
+  ])("%s is refused by %s in one line", (version, script) => {
     expect(runAs(version, script)).toEqual({
       status: 2,
-      stderr: `zk-elect: found Node.js ${version}, but needs ${needed} or later; get it from https://nodejs.org\n`,
+      stderr: `zk-elect: found Node.js ${version}, but needs 26 or later; get it from https://nodejs.org\n`,
     });
   });
 
-  sampleEach(["20.1.0", "22.0.0"])("%s is accepted", (version) => {
+  sampleEach(["26.0.0", "28.1.0"])("%s is accepted", (version) => {
     expect(runAs(version, "src/build/check-node.cjs")).toEqual({ status: 0, stderr: "" });
   });
 

@@ -21,8 +21,7 @@ export class TerminalLineEditor implements LineEditor {
 
   async read(prompt: string, textAbove: string, textOnInterrupt = ""): Promise<string | undefined> {
     if (!stdin.isRaw) this.#typedAhead = this.#typedAhead.concat(await enterRawMode());
-    // Readline gets one character at a time. Given several, it would take the lines that were typed ahead too, and
-    // Node 20 would insert pasted or Chinese text at the end of the line, instead of at the cursor.
+    // Readline gets one character at a time. Given several, it would take the lines that were typed ahead too.
     const input = new PassThrough();
     const editor = createInterface({ input, output: stdout, terminal: true, prompt, history: this.#history });
     let typed: string | undefined;

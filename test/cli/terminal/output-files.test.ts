@@ -136,7 +136,7 @@ describe("a run that fails", () => {
 
 test("a path below a regular file is an error", async () => {
   writeFileSync(join(folder, "file"), "");
-  // Node.js 24 reports such a path as missing.
+  // Node.js reports such a path as missing.
   const err = expect.stringMatching(
     /^zk-elect: (?:file\/new: a part of the path is not a directory|no scenario or file "file\/new";.*)\n$/,
   );

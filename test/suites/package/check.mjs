@@ -1,4 +1,4 @@
-// Tries the package with npm 10 and npm 12, outside the checkout: in a clone, globally from a git URL, and in a project
+// Tries the package with npm 11 and npm 12, outside the checkout: in a clone, globally from a git URL, and in a project
 // from a tarball. Then it runs the program, the example of docs/library.md, and a typed library client.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
@@ -44,19 +44,11 @@ function makeFolder(...names) {
   return folder;
 }
 
-/** Returns an environment whose `npm` has the major version, or undefined if there is no Node.js that can run it. */
+/** Returns an environment whose `npm` has the major version. */
 function setUpNpm(major) {
   const folder = makeFolder(`npm-${major}`);
-  const paths = [join(folder, "node_modules/.bin")];
-  // npm 12 needs Node.js 22 or later.
-  if (major >= 12 && Number.parseInt(process.versions.node, 10) < 22) {
-    if (spawnSync("micromamba", ["--version"]).status !== 0) return undefined;
-    run("micromamba create -q -y -p ./node-24 -c conda-forge nodejs=24", folder);
-    paths.push(join(folder, "node-24/bin"));
-  }
-  const env = { ...shellEnv, PATH: [...paths, process.env["PATH"]].join(delimiter) };
-  // Node.js 20 comes with npm 10.8.2. Its npm.ps1 loses a bare `--`, unlike that of later versions.
-  run(`npm install --prefix . npm@${major === 10 ? "10.8.2" : major}`, folder, env);
+  const env = { ...shellEnv, PATH: [join(folder, "node_modules/.bin"), process.env["PATH"]].join(delimiter) };
+  run(`npm install --prefix . npm@${major}`, folder, env);
   assert.equal(Number.parseInt(run("npm --version", folder, env), 10), major);
   return { ...env, npm_config_prefix: makeFolder(`npm-${major}`, "global") };
 }
@@ -95,7 +87,7 @@ function installTarball(name, env) {
   const project = makeFolder(name, "project");
   writeFileSync(join(project, "package.json"), '{ "private": true, "type": "module" }');
   const packed = run(`npm pack --ignore-scripts --json --pack-destination "${project}"`, root, env);
-  // npm 10 prints a list of packages, and npm 12 an object.
+  // npm 11 prints a list of packages, and npm 12 an object.
   const [{ filename }] = Object.values(JSON.parse(packed));
   run(`npm install --no-audit --no-fund ./${filename}`, project, env);
   return project;
@@ -132,6 +124,7 @@ function checkLibraryExample(project, env) {
   const [, output] = /^\$ node example\.mjs\n(.*?)^```/ms.exec(page);
   writeFileSync(join(project, "example.mjs"), example);
   assert.equal(run("node example.mjs", project, env), output);
+  assert.equal(run(`node -p 'require("zk-elect").simulate({ servers: 1 }).leader'`, project, env), "1\n");
 }
 
 function checkTypedClient(project, env) {
@@ -153,10 +146,6 @@ function checkTypedClient(project, env) {
 
 function checkWithNpm(major) {
   const env = setUpNpm(major);
-  if (!env) {
-    process.stdout.write(`skipped: npm ${major} needs Node.js 22 or later, or micromamba\n`);
-    return;
-  }
   checkReadmeInstalls(`npm-${major}`, env);
   const project = installTarball(`npm-${major}`, env);
   checkProgram(project, env);
@@ -175,7 +164,7 @@ function checkInThread(major) {
 }
 
 try {
-  if (isMainThread) for (const major of [10, 12]) checkInThread(major);
+  if (isMainThread) for (const major of [11, 12]) checkInThread(major);
   else checkWithNpm(workerData);
 } finally {
   rmSync(temporary, { recursive: true, force: true });

@@ -4,10 +4,8 @@
 //   node test/suites/recordings/record.mjs [--out DIR] NAME…    records into DIR/NAME, by default into fixtures/logs/NAME
 import { join } from "node:path";
 import { parseArgs } from "node:util";
-import { importTypeScript } from "./import-typescript.mjs";
-
-const entry = 'export * from "./recipes.ts"; export * from "./recorder.ts";';
-const { recipes, Recorder } = await importTypeScript(entry, import.meta.dirname);
+import { recipes } from "./recipes.ts";
+import { Recorder } from "./recorder.ts";
 
 const { values, positionals: names } = parseArgs({
   options: { out: { type: "string", default: join(import.meta.dirname, "../../../fixtures/logs") } },

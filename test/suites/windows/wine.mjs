@@ -33,7 +33,7 @@ export function setUp() {
   if (process.env["WINDOWS_NODE"]) cpSync(process.env["WINDOWS_NODE"], node, { recursive: true });
   else {
     const from = ["--platform", "win-64", "-c", "conda-forge", "--no-deps"];
-    run("micromamba", ["create", "-y", "-p", node, ...from, "nodejs=20"], { env: process.env });
+    run("micromamba", ["create", "-y", "-p", node, ...from, "nodejs=26"], { env: process.env });
   }
   for (const name of ["bin", "dist", "package.json", "src/build/npm-start.cjs"])
     cpSync(join(root, name), join(node, "node_modules/zk-elect", name), { recursive: true });

@@ -291,7 +291,7 @@ export class Ensemble {
   async sleep(ms: number): Promise<void> {
     for (const end = performance.now() + ms; performance.now() < end;) {
       this.#options.onWait?.();
-      // The time can run out during `onWait`, and newer versions of Node.js warn of a negative delay.
+      // The time can run out during `onWait`, and Node.js warns of a negative delay.
       await sleep(Math.max(0, Math.min(end - performance.now(), 200)));
       this.#checkNotDisposed();
     }

@@ -1,9 +1,7 @@
 // Records fixtures/failed-starts/NAME for each NAME in recipes.ts, or for the given names. See ../README.md.
 import { join } from "node:path";
-import { importTypeScript } from "../import-typescript.mjs";
-
-const entry = 'export * from "./recipes.ts"; export * from "../recorder.ts";';
-const { recipes, Recorder } = await importTypeScript(entry, import.meta.dirname);
+import { Recorder } from "../recorder.ts";
+import { recipes } from "./recipes.ts";
 
 const given = process.argv.slice(2);
 for (const name of given.length > 0 ? given : Object.keys(recipes)) {

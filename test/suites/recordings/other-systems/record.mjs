@@ -2,13 +2,12 @@
 //
 //   node test/suites/recordings/other-systems/record.mjs [SITUATION…]    by default, all of situations.ts
 import { join } from "node:path";
-import { importTypeScript } from "../import-typescript.mjs";
+import { record, situations } from "./recorder.ts";
 
 process.chdir(join(import.meta.dirname, "../../../.."));
 // The "exit" event kills the servers, including paused ones.
 process.on("SIGINT", () => process.exit(130));
 
-const { record, situations } = await importTypeScript('export * from "./recorder.ts";', import.meta.dirname);
 const names = process.argv.slice(2);
 const unknown = names.filter((name) => !Object.hasOwn(situations, name));
 if (unknown.length > 0) {
