@@ -70,7 +70,7 @@ const errors: Record<string, { pattern: RegExp; fault: (named: MessageParts) => 
     fault: ({ name }) => ["noOptionArgument", quoted(name)],
   },
   "commander.excessArguments": {
-    pattern: /'(?<name>.*)'\. Expected (?<expected>\d+) arguments? but got (?<found>\d+)\.$/s,
+    pattern: /'(?<name>[^']*)'\. Expected (?<expected>\d+) arguments? but got (?<found>\d+):/,
     fault: ({ name, expected, found }) => ["tooManyArguments", quoted(name), Number(expected), Number(found)],
   },
 };
