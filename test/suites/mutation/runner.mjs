@@ -51,7 +51,7 @@ export class MutantRunner {
       worker.on("exit", () => this.#workers.delete(worker));
     });
 
-    // Stryker passes an option of older releases, about which Vitest 4 warns.
+    // Stryker passes an option of older releases, about which Vitest warns.
     const { vitestWrapper } = await importStryker("vitest-runner", "vitest-wrapper.js");
     vitestWrapper.createVitest = (mode, { poolOptions, ...rest }) => createVitest(mode, rest);
 

@@ -5,7 +5,7 @@ import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 
 // The version is exact, because runner.mjs uses parts of the Vitest runner that are not public.
-const version = "9.6.1";
+const version = "10.3.0";
 const folder = `node_modules/.cache/stryker-${version}`;
 
 /** Imports a file from the `dist/src` folder of one of Stryker's packages. */
