@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, test } from "vitest";
 import { beginBuild, buildIfChanged, installIfMissing } from "../../src/build/checkout.mjs";
 import { programName } from "../../src/cli/node/platform.ts";
-import { sampleEach, slowTest } from "../support/tiers.ts";
+import { slowTest } from "../support/tiers.ts";
 
 describe("setting up a checkout", () => {
   let root = "";
@@ -130,8 +130,9 @@ describe("the version of Node.js", () => {
     });
   });
 
-  sampleEach(["26.0.0", "28.1.0"])("%s is accepted", (version) => {
+  test.each(["26.0.0", "28.1.0"])("%s is accepted", (version) => {
     expect(runAs(version, "src/build/check-node.cjs")).toEqual({ status: 0, stderr: "" });
+    expect(runAs(version, "bin/zk-elect.cjs").stderr).not.toContain("needs 26");
   });
 
   test.each(["prestart", "pretest"])("is checked by %s before anything is installed", (name) => {

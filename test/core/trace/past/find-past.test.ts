@@ -157,3 +157,13 @@ test("a stored trace in which a follower got the write does not also say that th
   expect(out.replace(/\s+/g, " ")).toMatch(/S2 lacked the writes with zxids 1:9/);
   expect(out).not.toMatch(/lost|delete/);
 });
+
+test.each([
+  ["as few as a quorum needs", "--zxid 8,8,8,8,8 --epoch 2,1,1,1,1", { epoch: 2, sids: [4, 5] }],
+  ["first those with a later epoch", "--zxid 8,7,7,8,8 --epoch 3,2,2,1,1", { epoch: 3, sids: [2, 3] }],
+  ["none if a quorum has it", "--zxid 8,8,8 --epoch 2,2,1", undefined],
+  ["no empty ones", "--zxid 8,0,0 --epoch 2,0,0", undefined],
+])("other servers have accepted the highest epoch: %s", async (_, flags, accepted) => {
+  const [header = ""] = (await simulate(`${flags} --json`)).split("\n");
+  expect(JSON.parse(header).past?.accepted).toEqual(accepted);
+});
