@@ -148,3 +148,10 @@ slowTest("diagnose refuses a loop that is too long to follow", async () => {
   });
   expect((await diagnoseText(dockerLoop(100))).code).toBe(1);
 });
+
+test("before votes, a clause about `it` is refused with any verb, and an introduction is not", async () => {
+  const votes = "(1, 5), (2, 4), (3, 5)";
+  const refused = await problemsOf(`S3 is the leader. When it explodes, the votes are ${votes}`, "f");
+  expect(refused).toEqual([expect.stringContaining("is not understood")]);
+  expect(await problemsOf(`It has these votes: ${votes}`, "f")).toEqual([]);
+});
