@@ -30,6 +30,11 @@ sampleEach([
   expect(await read(text)).toEqual(await read(table));
 });
 
+test("a field below rows with colons leaves them a table", async () => {
+  const rows = "sid: 1 2 3\nzxid: 7 8 9\nstate: up up up\nleader: 3";
+  expect(await read(rows)).toEqual(await read("sid,zxid,state\n1,7,follower\n2,8,follower\n3,9,leader"));
+});
+
 test("the articles' example as lists elects S2, and keeps its title and expect", async () => {
   const stdin =
     '{"title":"Mine","sids":[1,2,3,4,5],"zxids":[8,8,8,7,7],"epochs":[1,1,1,1,1],"fail":[3,5],"expect":{"leader":4}}';
