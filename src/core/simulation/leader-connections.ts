@@ -193,7 +193,7 @@ export class LeaderConnections {
     const leader = this.#findWriter(via);
     if (!leader) return;
     if (reach && leader.leader) this.#hold(leader, leader.leader.proposed + 1n, reach);
-    this.#zab.write(leader, count, reach);
+    this.#zab.write(leader, count, reach && this.listReachable(reach, via));
     if (reach) this.#expectAcks(leader);
   }
 
