@@ -149,7 +149,7 @@ export const messages = {
       if (missed)
         return "In each server line, use the name of the container that has the line's id. In Kubernetes, use a Service that selects only that pod.";
       if (isolated)
-        return `Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without "networks:" is only in the default network. With docker run, use the same --network.`;
+        return advice`Give ${list(isolated)} the same "networks:" as ${list(hosts)}. A service without "networks:" is only in the default network. With ${command("docker run")}, use the same --network.`;
       if (!contained)
         return "Use the real address or host name in each server line, on all servers. A server may have 0.0.0.0 only in its own line.";
       if (known.length === 0)

@@ -138,7 +138,7 @@ export const messages = {
       if (missed)
         return "在每一行 server 中，写上使用该 ID 的容器的名字。在 Kubernetes 中，使用只选中该 Pod 的 Service。";
       if (isolated)
-        return `为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。如果用 docker run，请使用相同的 --network。`;
+        return advice`为 ${list(isolated)} 设置与 ${list(hosts)} 相同的 networks。没有这一项的服务只在默认网络中。如果用 ${command("docker run")}，请使用相同的 --network。`;
       if (!contained)
         return "在每一行 server 中写上那台服务器的地址或主机名，所有服务器都写成一样；每台服务器只能在自己的那一行使用 0.0.0.0。";
       if (known.length === 0)
