@@ -1,7 +1,7 @@
 /** A list from the input can be too long to pass as arguments, which overflows the stack at about 120,000 items. */
 import { expect, test } from "vitest";
 import type { LogRecord } from "../../src/real-ensembles/logs/records.ts";
-import { dropDuplicateStarts } from "../../src/real-ensembles/logs/server-states/second-process.ts";
+import { markSecondProcesses } from "../../src/real-ensembles/logs/server-states/second-process.ts";
 import { run } from "./fake-io.ts";
 
 const many = 150_000;
@@ -23,12 +23,18 @@ test.each<[string, () => string, string]>([
     "too many rows; expected at most 25000",
   ],
   ["a map of servers", () => `{"servers": {"${numbers('": 8, "')}": 8}}`, `${tooManyItems}, found ${many}`],
-  ["a story", () => "Servers 1 to 99 start.\n".repeat(4000), "more than 200 statements"],
+  ["a story", () => "Servers 1 to 99 start.\n".repeat(4000), "more than 200 clauses"],
   ["a repeated field", () => `servers: 3\n${"a: 1\n".repeat(many)}`, "149899"],
-  ["a story of starts", () => `Servers ${"1 to 99,".repeat(120)}1 start.\n`.repeat(12), tooManyItems],
 ])("%s that is too long is refused with its limit", async (_, input, limit) => {
   const { code, err } = await run(["simulate", "-"], { stdin: input() });
   expect([code, err.trimEnd().split("\n").at(-1)]).toEqual([2, expect.stringContaining(limit)]);
+});
+
+test("a story with thousands of starts is refused", async () => {
+  const { code, err } = await run(["simulate", "-"], {
+    stdin: `Servers ${"1 to 99,".repeat(120)}1 start.\n`.repeat(12),
+  });
+  expect([code, err]).toEqual([2, expect.stringContaining("is not understood")]);
 });
 
 test.each([" ", "/"])("a note of 200,000 state words separated by %j is read", async (separator) => {
@@ -54,6 +60,6 @@ test("very many records of a starting process are all passed on", async () => {
   async function* batches() {
     yield [record("start"), ...Array.from({ length: many }, () => record("member")), record("look")];
   }
-  const { value } = await dropDuplicateStarts(batches()).next();
-  expect(value).toHaveLength(many + 2);
+  const passed = await Array.fromAsync(markSecondProcesses(batches()));
+  expect(passed.flat()).toHaveLength(many + 2);
 });

@@ -86,7 +86,12 @@ describe("the checker rejects an explanation with an altered claim", () => {
 
   slowTest("in a run with an interrupted election and a returning leader", property, async () => {
     const description = {
-      servers: [{ sid: 1 }, { sid: 2, zxid: 5, electionEpoch: 4 }, { sid: 3, zxid: 3 }, { sid: 4, role: "observer" }],
+      servers: [
+        { sid: 1, zxid: 0 },
+        { sid: 2, zxid: 5, electionEpoch: 4 },
+        { sid: 3, zxid: 3 },
+        { sid: 4, zxid: 0, role: "observer" },
+      ],
       steps: [{ start: [1, 3] }, { start: [2], for: 30 }, { fail: [3] }, { start: [4] }, { write: 2 }, { fail: [1] }],
     };
     const lines = linesOf(await readScenario(JSON.stringify(description), "cluster.json"));

@@ -95,6 +95,13 @@ export function checkAnswerClaim(statement: AnswerStatement, raw: RawTrace): Con
       return statement.isOver ? checkOverlapTotal(statement, raw) : checkTwoLeaders(statement, raw);
     case "leader-unknown":
       return { "the trace names no leader": raw.isLog && raw.result.leader === null };
+    case "refusing": {
+      const refusing = raw.result.servers.filter(({ refuses }) => refuses).map(({ sid }) => sid);
+      return {
+        "these servers refuse connections": String(statement.sids) === String(refusing),
+        "they are a quorum": raw.isQuorum(statement.sids, end),
+      };
+    }
     case "no-leader":
       return checkNoLeader(raw);
     case "undecided":

@@ -138,7 +138,14 @@ function hasWrite(sid: number, zxid: bigint, line: number, raw: RawTrace): boole
   }
   const { zxid: last = 0n, log = [], snapshot } = raw.header.cluster.servers.find((one) => one.sid === sid) ?? {};
   if (!log.includes(zxid) && wasDropped(zxid, last, raw.header)) return false;
-  return log[0] === undefined ? zxid <= last : log.includes(zxid) || zxid <= (snapshot ?? log[0] - 1n);
+  if (log[0] === undefined) return zxid <= last && existedAtFirst(zxid, raw);
+  return log.includes(zxid) || zxid <= (snapshot ?? log[0] - 1n);
+}
+
+/** A server with the zxid 4:3 does not have the write 2:1 if only the run makes it. */
+function existedAtFirst(zxid: bigint, raw: RawTrace): boolean {
+  const shown = raw.header.cluster.servers.flatMap((server) => [server.zxid, ...(server.log ?? [])]);
+  return shown.some((other) => other >= zxid && other >> 32n === zxid >> 32n);
 }
 
 /** Returns whether a learner has saved this part of a synchronization. A crash event says how far it got. */

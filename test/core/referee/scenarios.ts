@@ -1,4 +1,6 @@
 /** Seeded random scenarios, such as a learner might write. */
+import { unlessRefused } from "../../../src/core/errors/input-error.ts";
+import { simulate } from "../../../src/index.ts";
 
 /** Returns a function that draws integers from 0 to `limit - 1` (mulberry32). */
 export function createRandom(seed: number): (limit: number) => number {
@@ -222,5 +224,7 @@ export function randomDiskScenario(seed: number): object {
     if (!dice.oneIn(3)) steps.push({ wipe: dice.some(failed) });
   }
   if (started.size === 0) start(sids);
-  return { servers, steps };
+  const scenario = { servers, steps };
+  // Zxids that no ensemble can reach are accepted only if the scenario states its own past.
+  return unlessRefused(() => simulate(scenario)) ? scenario : { ...scenario, committed: 0 };
 }

@@ -22,10 +22,7 @@ test("a leader that has other writes with the same zxids does not keep the propo
   expect(text).toContain("proposed, 3 were committed but are lost");
 });
 
-sampleEach([
-  diverged,
-  "--zxid 4:3,2:2,0 --start 2+3 --write 1 --start 1 --write 2 --fail 1,2,3 --wipe 3 --restart 1+2",
-])("compare reports the committed writes that %s loses", async (flags) => {
+sampleEach([diverged, wiped])("compare reports the committed writes that %s loses", async (flags) => {
   expect(await textOf(`simulate ${flags}`)).toMatch(/\d acknowledged writes are lost/);
   const { rows } = JSON.parse(await textOf(`compare ${flags} --protocols zookeeper,raft --json`));
   expect(rows[0]).toMatchObject({ protocol: "zookeeper", write: "committed-lost" });

@@ -79,6 +79,8 @@ function acceptedBefore(reading: ReferenceModel, line: number, heard: readonly {
       if (event.type === "step") return (event.action["wipe"] as number[] | undefined)?.includes(sid) ? [0] : [];
       return event.type === "epoch" && event.sid === sid && event.file === "acceptedEpoch" ? [event.epoch] : [];
     });
+    const { accepted } = reading.header.past ?? {};
+    if (written.length === 0 && accepted?.sids.includes(sid)) return accepted.epoch;
     return written.at(-1) ?? server?.acceptedEpoch ?? server?.epoch ?? 0;
   });
 }

@@ -67,14 +67,19 @@ test.each(comparableProtocolNames)(
       fc.property(beginning, network, candidates, async (first, network, candidates) => {
         const base = { servers: 5, protocol, network, ...first };
         let steps: readonly StepDescription[] = first.steps;
+        // The restart of a running server is two steps of the trace.
+        let performed = steps;
+        let stepCount = (await run({ ...base, steps })).events.filter(({ type }) => type === "step").length;
         // Each step that is kept can change the run before it, so check the whole run again.
         for (const candidate of candidates) {
           const ran = await tryRun({ ...base, steps: [...steps, candidate] });
           if (!ran) continue;
           steps = [...steps, candidate];
           const seen = readSteps(ran.events as AnyEvent[], "leader" in first ? first.leader : undefined);
-          for (const [index, { named, leading }] of seen.slice(-steps.length).entries()) {
-            if (!JSON.stringify(steps[index]).includes("leader")) continue;
+          performed = [...performed, ...(seen.length === stepCount + 2 ? [candidate, candidate] : [candidate])];
+          stepCount = seen.length;
+          for (const [index, { named, leading }] of seen.slice(-performed.length).entries()) {
+            if (!JSON.stringify(performed[index]).includes("leader")) continue;
             expect(named).toHaveLength(1);
             expect(leading).toContain(named[0]);
             if (index > 0) laterSteps++;

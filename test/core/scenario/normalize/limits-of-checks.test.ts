@@ -45,7 +45,7 @@ describe("disks", () => {
     ...[1, 5, 9].map((zxid) => [`${ranges}committed: ${zxid}`, "committed committedNowhere"] as const),
     [`${servers("log: [3, 4]")}committed: 2`],
     [`${servers("zxid: 8", "zxid: 8", "zxid: 7")}committed: 8\nleader: 1`],
-    [`${servers("zxid: 8, group: 1, weight: 5", "group: 1", "group: 1")}committed: 8`],
+    [`${servers("zxid: 8, group: 1, weight: 5", "zxid: 0, group: 1", "zxid: 0, group: 1")}committed: 8`],
     [`${servers("zxid: 7", "zxid: 7", "zxid: 8, members: [3]")}committed: 8`],
     [
       `${servers("zxid: 8, members: [1]", "zxid: 7", "zxid: 7")}committed: 8\nleader: 2\ndown: [1]`,

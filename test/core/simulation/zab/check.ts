@@ -73,8 +73,9 @@ export class ZabCheck {
   #moment: unknown;
   #t = 0;
 
-  constructor({ cluster }: Header, { committed, consistent = true }: Options = {}) {
+  constructor({ cluster, past }: Header, { committed, consistent = true }: Options = {}) {
     this.#accounts = buildServerModels(cluster);
+    if (past?.accepted) for (const sid of past.accepted.sids) this.#account(sid).acceptedEpoch = past.accepted.epoch;
     this.#voters = cluster.servers
       .filter(({ role }) => role === "participant")
       .map(({ sid, weight = 1, group = 0 }) => ({ sid, weight, group }));

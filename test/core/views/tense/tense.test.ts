@@ -277,6 +277,8 @@ slowTest("the answers of --what-if N.up and N.zxid come true", property, async (
       const spared = steps.filter((step) => step !== `--fail ${sid}` && step !== `--start ${sid}`);
       await checkWhatIf(flags, `${sid}.up`, [...setup, ...toFlags(spared)]);
 
+      // A leader cannot be behind its followers.
+      if (flags[flags.indexOf("--leader") + 1] === String(sid)) return;
       const place = flags.indexOf("--zxid") + 1;
       const zxids = (flags[place] ?? "").split(",").with(sid - 1, "4");
       await checkWhatIf(flags, `${sid}.zxid=4`, flags.with(place, String(zxids)));

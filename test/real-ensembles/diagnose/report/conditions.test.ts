@@ -21,7 +21,8 @@ Events:
   Normal   Killing    2m (x6 over 20m)   kubelet  Container zookeeper failed liveness probe, will be restarted
 `;
 
-const standalone = `services:\n${[1, 2, 3].map((sid) => `  zk${sid}:\n    image: zookeeper:3.9\n`).join("")}`;
+const service = (sid: number) => `  zk${sid}:\n    image: zookeeper:3.9\n    environment:\n      ZOO_MY_ID: ${sid}\n`;
+const standalone = `services:\n${[1, 2, 3].map(service).join("")}`;
 
 const observerLine = "server.1=zk1:2888:3888\nserver.2=zk2:2888:3888\nserver.3=zk3:2888:3888;2181:observer\n";
 

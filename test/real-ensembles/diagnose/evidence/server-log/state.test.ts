@@ -305,7 +305,7 @@ sampleEach<Case<boolean>>([
   ["only a new process logs later", [failedStart, 9, maxCnxns], false],
   ["the leader had exited", [exit(0), failedStart, 3, leadingVote], false],
   ["the start has another error", [start, aborts(diskFull), 3, leadingVote], false],
-  ["the new process got further", [start, snapshot("0x0"), portTaken, 3, leadingVote], false],
+  ["the leader logs during the start", [start, snapshot("0x0"), portTaken, 3, leadingVote], true],
   ["another start came first", [start, failedStart, 3, leadingVote], false],
 ])("a failed start leaves a leader running only if the port was its own: %s", async (_, lines, isRunning) => {
   const { findings, service } = await reportOn([looks, "LEADING", quorum(), lines]);
