@@ -44,7 +44,7 @@ function capYoungGeneration({ getHeapSpaceStatistics, setFlagsFromString }: V8):
 
 const largeEnsemble = 200;
 
-/** V8 may treat the many short-lived votes of a large ensemble as long-lived, which doubles time and memory. */
+/** V8 may treat the many short-lived votes of a large ensemble as long-lived, which costs time and memory. */
 export async function prepareHeapFor(servers: number): Promise<void> {
   if (servers <= largeEnsemble) return;
   v8 ??= await import("node:v8");
