@@ -30,8 +30,11 @@ sampleEach([
   expect(await read(text)).toEqual(await read(table));
 });
 
-test("a field below rows with colons leaves them a table", async () => {
-  const rows = "sid: 1 2 3\nzxid: 7 8 9\nstate: up up up\nleader: 3";
+test.each([
+  "sid: 1 2 3\nzxid: 7 8 9\nstate: up up up\nleader: 3",
+  "id: 1 2 3\nzxid: 7 8 9\nstate: up up up\nleader: 3\n",
+  "sid 1 2 3\nzxid 7 8 9\nstate up up up\n\nS3 is the leader.",
+])("a phrase below rows with spaces leaves them a table: %j", async (rows) => {
   expect(await read(rows)).toEqual(await read("sid,zxid,state\n1,7,follower\n2,8,follower\n3,9,leader"));
 });
 

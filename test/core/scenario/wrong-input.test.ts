@@ -149,9 +149,19 @@ slowTest("diagnose refuses a loop that is too long to follow", async () => {
   expect((await diagnoseText(dockerLoop(100))).code).toBe(1);
 });
 
-test("before votes, a clause about `it` is refused with any verb, and an introduction is not", async () => {
-  const votes = "(1, 5), (2, 4), (3, 5)";
-  const refused = await problemsOf(`S3 is the leader. When it explodes, the votes are ${votes}`, "f");
-  expect(refused).toEqual([expect.stringContaining("is not understood")]);
-  expect(await problemsOf(`It has these votes: ${votes}`, "f")).toEqual([]);
-});
+const votes = "(1, 5), (2, 4), (3, 5)";
+
+test.each(["When the machine explodes, the votes are", "It explodes and the votes are", "When S3 explodes, we see"])(
+  "in a story, unknown words before the votes are refused: %s",
+  async (words) => {
+    const problems = await problemsOf(`S3 is the leader. ${words} ${votes}`, "f");
+    expect(problems).toEqual([expect.stringContaining("is not understood")]);
+  },
+);
+
+test.each(["S3 is the leader. The remaining votes are", "When they vote, the ballots are", "它们投票时的选票："])(
+  "votes may have an introduction: %s",
+  async (words) => {
+    expect(await problemsOf(`${words} ${votes}`, "f")).toEqual([]);
+  },
+);

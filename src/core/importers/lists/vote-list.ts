@@ -20,8 +20,9 @@ export const maxVoteListLength = 10_000;
 /**
  * Reads votes such as `(1, 8) (2, 9)`, each as one server. Returns undefined if there are fewer than two, or if the
  * text says more, such as "S2 crashes".
+ * @param isInStory sentences around the list tell facts, so an unknown word before the votes may be the next event
  */
-export function readVoteList(text: string, file: string): Description | undefined {
+export function readVoteList(text: string, file: string, isInStory = false): Description | undefined {
   if (text.length > maxVoteListLength) {
     const hasOnlyVotes = text.search(votePattern) !== -1 && !/[\p{L}\d]/u.test(text.replace(votePattern, ""));
     if (hasOnlyVotes) throw new InputError([{ file, fault: ["longVoteList", maxVoteListLength] }]);
@@ -51,7 +52,7 @@ export function readVoteList(text: string, file: string): Description | undefine
     throw new InputError([{ file, ...positionAt(plain, first.at), fault }]);
   }
   const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
-  if (hasOtherInformation(around, sids)) return undefined;
+  if (hasOtherInformation(around, sids, isInStory)) return undefined;
   const rows = votes.map(({ numbers, at }) => rowFromCells(plain, at, numbers));
   const description = tableToDescription({ header: rowFromCells(plain, first.at, order), rows }, file);
   return heading ? description : recordAssumedOrder(description, first.numbers, order);
@@ -64,22 +65,25 @@ const outcome =
 const harmlessWords =
   /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
 
+const introduction =
+  /\b(?:the|their|they|these|first|initial|remaining|votes|ballots?|cast|send|are|were|is|as|follows)\b|[它他]们|初始|分别|如下|[的为是]/gi;
+
 const voter =
   /(?<![\p{L}\d])(?:server|node|s|服务器|节点)\s*(\d+)(?=\s*(?:votes?|voted|的?投票|投给?)(?![\p{L}\d]))/giu;
 
 /** `around` is the input without the votes. */
-function hasOtherInformation(around: string, sids: readonly string[]): boolean {
+function hasOtherInformation(around: string, sids: readonly string[], isInStory: boolean): boolean {
   const counted = /(\d+)(\s*(?:[台个個]|servers?\b|nodes?\b|votes?\b))?/gi;
   // "Server 1" in `Server 1 votes (1, 8)` only repeats a sid.
   const unnamed = around.replace(voter, (all, sid: string) => (sids.includes(sid) ? " " : all));
   const others = countWordsToDigits(unnamed).replace(counted, (all, number: string, of?: string) =>
     (of === undefined ? sids.includes(number) : Number(number) === sids.length) ? " " : all,
   );
-  const afterFirstVote = others.slice(others.indexOf("\0")).replace(harmlessWords, " ");
+  const judged = isInStory ? others.replace(introduction, " ") : others.slice(others.indexOf("\0"));
   // In `A (7, 1)`, the A identifies the server, so it would be wrong to assume that 7 is the sid.
   return (
     hasSignificantWords(others) ||
-    /\p{L}{2}/u.test(afterFirstVote) ||
+    /\p{L}{2}/u.test(judged.replace(harmlessWords, " ")) ||
     findLetteredServers(around.split(/[^\p{L}\d]+/u)).length > 0
   );
 }
@@ -112,10 +116,7 @@ const significantEnglish = new RegExp(
 const significantChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
-/** In "when it explodes", any verb is an event. */
-const eventOfPronoun = /\b(?:when|after|once) (?:it|they)\b|它.{1,10}[时時后後]/i;
-
 /** An importer must not skip such a text, or it could simulate the wrong scenario. */
 function hasSignificantWords(text: string): boolean {
-  return [/\d/, significantEnglish, significantChinese, eventOfPronoun].some((pattern) => pattern.test(text));
+  return /\d/.test(text) || significantEnglish.test(text) || significantChinese.test(text);
 }
