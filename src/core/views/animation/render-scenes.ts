@@ -14,7 +14,7 @@ import { type AnimationContext, holdPicture, type PlannedScene } from "./scene.t
 import { buildServerLabels } from "./server-labels.ts";
 import { WriteNarrator } from "./writes/narrator.ts";
 
-/** The `narrator` adds the scenes about writes. A run without writes to show has none. */
+/** `rowEnds` has an entry for each row of the plan. The narrator, if there is one, adds the scenes about writes. */
 export function renderScenes(
   plan: readonly PlannedScene[],
   rowEnds: readonly RowEnd[],

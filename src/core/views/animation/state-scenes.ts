@@ -31,8 +31,8 @@ export function buildStateScenes(context: SceneContext): PlannedScene[] {
   const sent = drawFirstVotes(firstVotes, scene.network, context);
   const dropped = drawDroppedVotes(scene.network, context);
 
-  const beginsVoting = firstVotes.length > 0 && row.counts.length > 0;
-  if (!beginsVoting) {
+  const beginsRound = firstVotes.length > 0 && row.counts.length > 0;
+  if (!beginsRound) {
     // One scene has room for one kind of message.
     const flights = [dropped, sent, drawReplies(context)].find(({ length }) => length > 0);
     // The caption always names a leader that gives up. It names a follower only if the label gives no other cause.

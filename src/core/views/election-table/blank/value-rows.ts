@@ -55,7 +55,7 @@ function readValues(voters: readonly Voter[], moment: number, view: ZooKeeperVie
   return new Map(servers.map((server) => [server.sid, ownVotes.get(server.sid) ?? readNonVoter(server, moment, view)]));
 }
 
-/** Only a new leader begins with a zxid such as 1:0. That would tell who won, so the last write is shown instead. */
+/** A zxid such as 1:0 could tell the student who won, so the last write is shown instead. */
 function readNonVoter(server: TraceServer, moment: number, view: ZooKeeperView): Values {
   const { zxid, peerEpoch } = ownVoteAt(view, server.sid, moment);
   const lastWrite = isEpochStart(zxid) ? lastWriteAt(view, server.sid, moment) : zxid;

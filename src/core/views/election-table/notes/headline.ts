@@ -93,7 +93,7 @@ function describeCause(election: Election, view: ZooKeeperView, messages: Electi
   return end && messages.leaderLeaves(previous.sid, end);
 }
 
-/** What had happened to the previous leader when the first server decided. Its own log counts before the others'. */
+/** The previous leader's fate when the first server decided. Its own change of state is the best evidence. */
 function findLeaderEnd({ sid, ended }: Leadership, { from, to }: Election, view: ZooKeeperView) {
   const firstDecision = view.ofType("decide", { from, to })[0]?.index ?? to;
   const change = ended && ended.index < firstDecision ? view.occurrence(ended.index).event : undefined;

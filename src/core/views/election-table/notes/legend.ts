@@ -40,7 +40,7 @@ export function describeQuorum(view: ZooKeeperView, messages: ElectionTableMessa
   const observers = cluster.servers.filter(({ role, member }) => role === "observer" && member !== false).length;
   const weightless = participants.flatMap(({ sid, weight }) => (weight === 0 ? [sid] : []));
   const support = shownSupportOf(cluster, []);
-  // If the members change, the legend names only the first voters. Observers are named in the rows of the changes.
+  // If the members change, the legend names only the initial voters, because only the leader's log shows all observers.
   const membersChange = view.ofType("members").length > 0 && !support.guessed;
   const needed = membersChange
     ? messages.neededAtFirst(sidsOf(voters), support)

@@ -20,7 +20,7 @@ export interface VoteChangeReason {
   readonly votes: readonly [Vote, Vote] | undefined;
   /** Set if the candidate's data has changed since it cast the vote. `epoch`: the vote's epoch, if that has changed. */
   readonly old?: { readonly epoch: number | undefined };
-  /** No new vote has any write. */
+  /** Whether all new votes have zxid 0. */
   readonly areZxidsZero: boolean;
   /** True if votes changed in several elections, and always for the same reason. */
   readonly always?: true;

@@ -74,7 +74,7 @@ function fitSlide(steps: readonly StepRows[], view: ZooKeeperView): Row[] {
   return fitRows(steps, maxRows, view).rows;
 }
 
-/** Each election's arrows take the height of a row. So with at most one election, there is room for one more row. */
+/** Each election's arrows take a row's height. With at most one election, a table that is one row too long stays whole. */
 function findMaxRows(steps: readonly StepRows[]): number {
   const rows = steps.flatMap((step) => step.rows);
   const elected = rows.filter(({ cause }) => cause.kind === "elected");

@@ -39,7 +39,7 @@ export function fitScreen(steps: readonly StepRows[], view: ZooKeeperView): Fitt
   return hasFewElections ? keepAllElections(steps, maxRows, view) : keepElectionsIfRoom(steps, maxRows, view);
 }
 
-/** Shortens the table to `maxRows`, and spares only the last election. */
+/** Shortens the table towards `maxRows`. The last election keeps all its rows, even if they do not fit. */
 export function fitRows(steps: readonly StepRows[], maxRows: number, view: ZooKeeperView): FittedRows {
   return finishRows(shortenSteps(steps, maxRows, [], view), maxRows, view);
 }

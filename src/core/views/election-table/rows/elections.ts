@@ -96,7 +96,7 @@ export function isJoinOnly({ decisions, looking, stillLooking }: Election): bool
   return decisions.every(({ via }) => via === "joined");
 }
 
-/** The server that counted a quorum for itself. If its log is missing, a server that counted one for it is proof too. */
+/** The server that counted a quorum for itself. If only other logs show it LEADING, another server's count is enough. */
 export function findElectedLeader({ decisions, inferredLeaders }: Election): number | undefined {
   const winning = decisions.findLast(
     ({ sid, leader, via }) => via === "quorum" && (sid === leader || inferredLeaders.has(leader)),

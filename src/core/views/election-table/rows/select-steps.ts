@@ -24,7 +24,7 @@ export interface ElectionTableOptions extends Selection {
   readonly signs: Symbols;
   /** The scenario's title. */
   readonly title: string | undefined;
-  /** For `simulate --play`, where the user chooses each step at a prompt. */
+  /** The user chooses each step at a prompt, as in `simulate --play` and the exercises of `learn`. */
   readonly isLive?: boolean;
 }
 
