@@ -35,7 +35,7 @@ function currentNumber(savedNumber: number, savedId: unknown): number {
   return ids.indexOf(savedId ?? idsOfOldFiles[savedNumber - 1]) + 1;
 }
 
-/** Of a damaged file, `progress` has the scores that can still be read. */
+/** If the file is damaged, `progress` has the scores that can still be read. */
 export function loadProgress(io: Io): { readonly progress: LessonProgress; readonly isDamaged: boolean } {
   const text = io.loadState();
   if (text === undefined) return { progress: noProgress, isDamaged: false };

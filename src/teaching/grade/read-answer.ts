@@ -68,7 +68,7 @@ export interface WrittenCount {
   readonly sids: readonly number[];
 }
 
-/** Reads "3", "3 of 5", "1 each" and "three". Of several counts, each must name its server, as in "S2: 3, S4: 1". */
+/** Reads "3", "3 of 5", "1 each" and "three". Several counts must each name their server, as in "S2: 3, S4: 1". */
 export function readCount(written: string): WrittenCount | undefined {
   // In "(2, 8): 3", the vote stands for its server.
   const text = simplify(written).replace(/\(s?(\d+),[^()]*\)(?= ?:)/g, "s$1");

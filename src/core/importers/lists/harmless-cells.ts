@@ -25,7 +25,7 @@ export function isPlainText(text: string): boolean {
   return !hasMark && !suggestsOtherStatus(text, {});
 }
 
-/** Who leads is decided by voting, too. */
+/** A note about the leader counts too, because voting decides who leads. */
 export function isAboutVoting(note: string): boolean {
   return /vot(?:e|ing)|ballot|elect(?!r)|quorum|observ|learner|lead|read.?only|[领領][导導]|票|表[决決]|[选選][举舉]|[观觀]察|只[读讀]/i.test(
     note,

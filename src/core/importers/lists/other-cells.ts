@@ -159,7 +159,7 @@ function findWinner(row: number, columns: readonly ReadColumn[]): Refusal | unde
 /** Blames the rarest text that is neither read nor harmless: of `123, 456, -`, the last. */
 function findHarm(column: ReadColumn, servers: readonly ParsedServer[]): Refusal | undefined {
   const cells = column.readings.map((reading, row) => ({ ...reading, row, server: servers[row]?.status ?? {} }));
-  // What another column marks as down does not count, so `1/1, 1/1, 0/1` may be alike.
+  // Servers that another column marks as down are not compared, so `1/1, 1/1, 0/1` may be alike.
   const compared = cells.filter(({ status, server }) => status?.isDown || !server.isDown).map(({ unread }) => unread);
   if (areAlike(column, compared, servers)) return undefined;
 

@@ -41,7 +41,7 @@ function parsePlace(cell: string): string | undefined {
   return /^[\d第]/.test(text) ? sidFromName(text.replace(/(?:st|nd|rd|th|[个個位])$/i, "")) : undefined;
 }
 
-/** What a cell says besides its place. `plan/start-order.ts` refuses a missing place. */
+/** The cell's text without its place in the start order. `plan/start-order.ts` refuses a missing place. */
 export function withoutPlace(cell: string): string {
   if (isUnknown(cell)) return "";
   return parsePlace(cell) === undefined ? cell : (splitRemark(cell)?.remark ?? "");

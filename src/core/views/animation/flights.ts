@@ -147,7 +147,7 @@ function toFlights({ columnSids, notation, messages }: SceneContext, search: () 
   return [...flights.values()];
 }
 
-/** What arrives in the row's election, before the event at index `to`. */
+/** The votes that arrive in the row's election, before the event at index `to`. */
 function listReceived({ view, row }: SceneContext, to = row.moment): ReceiveEvent[] {
   return view.ofType("receive", { from: row.election?.from ?? row.moment, to }).map(({ event }) => event);
 }

@@ -20,7 +20,7 @@ export function buildInitialScene(context: SceneContext): PlannedScene {
   return { ...scene, moment, label: undefined, statement: compareWithLeader(leader, view) };
 }
 
-/** Compares only the zxids that the scenario gives. A zxid whose counter is 0 is no write. */
+/** Compares only the zxids that the scenario gives. A zxid whose counter is 0 is not a write. */
 function compareWithLeader(leader: number, view: ZooKeeperView): CaptionStatement {
   const lastWrites = trackLastWrites(view).at(0);
   const zxidOf = (sid: number) => lastWrites.get(sid)?.zxid ?? 0n;

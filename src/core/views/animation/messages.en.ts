@@ -153,7 +153,7 @@ export const messages = {
   fields: { epoch: "epoch", zxid: "zxid", lastWrite: "last write (zxid)", sid: "id (sid)" },
   notCompared: "not compared",
   duration,
-  /** `isLastWrite` is false if a vote may have a zxid such as 1:0, which is no write. */
+  /** `isLastWrite` is false if a vote may have a zxid such as 1:0, which is not a write. */
   voteNotation(withEpoch: boolean, isLastWrite: boolean): string {
     const zxid = isLastWrite ? "last write" : "zxid";
     return withEpoch

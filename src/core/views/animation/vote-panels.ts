@@ -1,4 +1,4 @@
-/** What the page tells about a server that the user selects: how it compares two votes, and which votes it has counted. */
+/** The panels for a server that the user selects: how it compares two votes, and which votes it has counted. */
 import type { ComparedField, KnownVote } from "../../render/animation.ts";
 import { firstDifference, sameVote } from "../../trace/cluster/compare-votes.ts";
 import type { Vote } from "../../trace/format/events.ts";

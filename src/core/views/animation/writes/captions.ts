@@ -70,7 +70,7 @@ function describeLogChange(change: LogChange, sids: readonly number[], context: 
 /** What clients know of the deleted writes. Undefined if the run has no record of them, or if some survive elsewhere. */
 function findAcknowledgement({ sid, index, removed }: LogChange, view: ZooKeeperView): Acknowledgement | undefined {
   const zxids = new ZxidSet(removed.map(toZxidRange));
-  // What finally became of each write that this server has deleted by now.
+  // The final outcome of each write that this server has deleted by now.
   const outcomes = reportTransactions(view).outcomes.filter(
     ({ range, deletions }) =>
       zxids.within([range]).ranges.length > 0 && deletions.some((one) => one.sid === sid && one.line <= index),

@@ -69,7 +69,7 @@ export class WriteNarrator {
       const sharesStepScene = isWriteOrWipe && position === 0;
       let picture = sharesStepScene ? scene : drawSentWrites(scene, group, this.#context);
       if (isWriteOrWipe && later.length > 0) picture = allowStepAfter(group, picture, this.#context);
-      scenes.push(...this.#tellChange(group, this.#holdBackLabels(picture, later)));
+      scenes.push(...this.#narrateChange(group, this.#holdBackLabels(picture, later)));
     }
     this.#previousLabels = scene.labels;
     return scenes;
@@ -81,7 +81,7 @@ export class WriteNarrator {
   }
 
   /** Applies the change to the strips. Returns a scene for its caption and for each of its notes, if it shows anything new. */
-  #tellChange(group: ChangeGroup, picture: Scene): Scene[] {
+  #narrateChange(group: ChangeGroup, picture: Scene): Scene[] {
     const newPart = findNewPart(group, this.#strips);
     for (const change of group) this.#strips.apply(change);
     if (!newPart) return [];

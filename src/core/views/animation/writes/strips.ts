@@ -22,9 +22,9 @@ import { countWrites, cutAtEnds, ZxidSet } from "../../../writes/zxid-set.ts";
 import { compareZxids, counterOf, epochOf } from "../../../zxid.ts";
 import { isLogChange, type WriteChange, type WriteIds } from "./changes.ts";
 
-/** Of the writes before these slots, a strip shows only the number. */
+/** A strip draws only the last slots. For earlier writes, it shows only their number. */
 const maxSlots = 7;
-/** Up to this many writes with the same history get a slot each. Of more, all but the last share one. */
+/** Up to this many writes with the same history get a slot each. If there are more, all but the last share one. */
 const maxSingleWrites = 3;
 
 interface ServerLog {
@@ -107,12 +107,12 @@ export class StripBoard {
 
   /** Highlights the cells that `changes` have touched. */
   draw(changes: readonly WriteChange[]): Strips {
-    if (changes.length > 0) return this.#drawAnew(changes);
-    this.#cachedStrips ??= this.#drawAnew([]);
+    if (changes.length > 0) return this.#buildStrips(changes);
+    this.#cachedStrips ??= this.#buildStrips([]);
     return this.#cachedStrips;
   }
 
-  #drawAnew(changes: readonly WriteChange[]): Strips {
+  #buildStrips(changes: readonly WriteChange[]): Strips {
     const slots = this.#findLastSlotsInUse();
     const rows = [...this.#logs].map(([sid, { writes, count, deleted }]) => {
       const changed = new ZxidSet(changes.filter((one) => !isLogChange(one) || one.sid === sid).flatMap(idsOf));

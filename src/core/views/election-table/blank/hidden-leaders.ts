@@ -29,7 +29,7 @@ export function findHiddenLeaders(view: ZooKeeperView): HiddenLeaders[] {
     const isStop = action.kind === "fail" || action.kind === "pause";
     const stopping = isStop ? findStopping(action, from, view) : [];
     const calledLeader = isStop ? listHidden(stopping) : listReturning(action, stopped);
-    // A wipe leaves its servers down. Any other step brings them back, or stops them anew.
+    // A wipe leaves its servers down. Any other step brings them back, or stops them again.
     if (action.kind !== "wipe") stopped = stopped.filter(({ sid }) => !actsOn(action, sid));
     stopped = [...stopping, ...stopped];
     byStep.push({ calledLeader, secretlyDown: listHidden(stopped) });

@@ -92,7 +92,7 @@ function drawMarkdown(lines: readonly TableLine[], sheet: Sheet): string {
 
 /** Returns one table, unless the columns fit into `maxWidth` only in several parts. */
 export function drawText(lines: readonly TableLine[], maxWidth: number): string[] {
-  // The label of a step has no cells beside it, and may run on above those of the next row.
+  // The label of a step has no cells in its row, so it may extend over the columns.
   const [labelWidth = 0, ...widths] = measureColumns(lines, 0);
   const parts: number[][] = [];
   /** The width that is left in the last part. Each column also takes two spaces. */

@@ -1,5 +1,5 @@
 /**
- * The rows `epoch` and `zxid` of a sheet, from which a student works out the votes. They stand at the top, and again
+ * The rows `epoch` and `zxid` of a sheet, from which a student works out the votes. They appear at the top, and again
  * before each later election, or when a voter's values have changed. The row `epoch` appears once epochs have differed.
  */
 import type { TraceServer } from "../../../trace/format/events.ts";

@@ -39,7 +39,7 @@ function listWithoutSteps(steps: readonly StepRows[], notes: readonly Note[], wo
 function listByStep(steps: readonly StepRows[], notes: readonly Note[], context: NoteContext): Block[] {
   const { messages, isBrief } = context;
   const entries: { step: number; text: string; isMarked: boolean; isEssential?: boolean | undefined }[] = [];
-  // A tie-break is a step in which only the sid decided. These share one entry, which stands in the first of them.
+  // A tie-break is a step in which only the sid decided. Such steps share one entry, listed under the first.
   const tieBreaks = isBrief ? findRepeatedTieBreaks(steps) : [];
   for (const stepRows of steps) {
     const step = stepRows.segment.number;

@@ -15,7 +15,7 @@ export interface LateVotes extends Proven {
   readonly leader: number;
   /** True if `leader` has stopped serving since. */
   readonly isPast: boolean;
-  /** The step under which the note stands. Undefined for a note on the whole run. */
+  /** The step under which the note appears. Undefined for a note on the whole run. */
   readonly step: number | undefined;
   /** The step of the last of these votes. */
   readonly lastStep: number;

@@ -132,7 +132,7 @@ function repeatsCutOff(stuck: FooterStatement, all: readonly FooterStatement[], 
 
 export function toNote(statement: FooterStatement, context: NoteContext): Note {
   const { kind } = statement;
-  // In an animation, a note without a step would come at the very end. So late votes are told after the last of them.
+  // In an animation, a note without a step would come at the very end. So this note follows the last late vote.
   const step = context.isAnimated && kind === "late-votes" ? statement.lastStep : statement.step;
   const text = describeStatement(statement, context);
   const topic = kind === "idle" ? undefined : kind;

@@ -64,7 +64,7 @@ function buildBeginRow(group: EventGroup, around: Surroundings): Row {
   const cause = stepCause ?? findLookingCause(group, time);
   const row = withCounts(takeSnapshotAfter(group, cause, view), view);
   if (row.counts.length === 0) return row;
-  // A row that is no round has no `counts`, but still shows the votes column.
+  // A row that is not a round has no `counts`, but still shows the votes column.
   return isRoundOfElection(group, around) ? { ...row, isFirstRound: true } : { ...row, counts: [] };
 }
 

@@ -17,7 +17,7 @@ export interface Row {
   readonly moment: number;
   /** By sid. */
   readonly cellStates: ReadonlyMap<number, CellState>;
-  /** The votes in this row, by candidate. Empty if the row is no round of an election. */
+  /** The votes in this row, by candidate. Empty if the row is not a round of an election. */
   readonly counts: readonly VoteCount[];
   /** For the votes column. Unlike `counts`, it includes leaders and their followers. */
   readonly support?: readonly CandidateCount[];

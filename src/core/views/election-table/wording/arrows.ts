@@ -42,7 +42,7 @@ function describeComparison({ rule, vote, was }: Adoption, { messages, notation 
   return `${field} ${formatComparison(rule, [vote, was], messages.mixedZxids.inCell, notation)}`;
 }
 
-/** Of the arrows "zxid 9 > 8" and "zxid 9 > 5" from one server, the first is the narrowest win. */
+/** If one server has the arrows "zxid 9 > 8" and "zxid 9 > 5", the first is the narrowest win. */
 function isNarrowestWin({ from, rule, was }: Adoption, all: readonly Adoption[]): boolean {
   const isHigher = (other: Vote) => (rule === "sid" ? hasHigherSid(other, was) : other[rule] > was[rule]);
   return !all.some((other) => other.from === from && other.rule === rule && isHigher(other.was));

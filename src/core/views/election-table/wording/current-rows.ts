@@ -4,7 +4,7 @@
  *   at first     LEADING  FOLLOWING  FOLLOWING
  *     zxid now   9        9          8
  *
- * The row `epoch now` is added if the epochs differ. An "epoch start" is a zxid such as 1:0, which is no write.
+ * The row `epoch now` is added if the epochs differ. An "epoch start" is a zxid such as 1:0, which is not a write.
  */
 import type { ElectionTableMessages } from "../../../messages/election-table.en.ts";
 import type { CurrentValues, ElectionTableCell } from "../../../render/election-table/table.ts";
