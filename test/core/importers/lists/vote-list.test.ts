@@ -102,9 +102,13 @@ describe("a list of votes", () => {
   });
 });
 
-test.each(["(3,9) ✗", "(3,9) ☒", "(3,9) 🚫", "(3,9) 💀", "(3,9) x", "~~(3,9)~~"])(
+test.each(["(3,9) ✗", "(3,9) ☒", "(3,9) 🚫", "(3,9) 💀", "(3,9) x", "(3,9)\tx", "(3,9) (X)", "x (3,9)", "~~(3,9)~~"])(
   "refuses the crossed-out vote %s",
   async (vote) => {
     expect(await problemsOf(`S1 (1,8)\nS2 (2,8)\nS3 ${vote}\n`, "f")).toEqual([expect.stringMatching(/^f:3:/)]);
   },
 );
+
+test("takes the x of a heading (x, y) for no cross", () => {
+  expect(readVoteList("Votes (x, y): (1, 8) (2, 8) (4, 7)", "f")).toBeDefined();
+});
