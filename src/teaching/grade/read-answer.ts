@@ -92,8 +92,10 @@ function readDigits(answer: string): WrittenCount | undefined {
   if (count === undefined || second !== undefined) return undefined;
   // "3 for S2" names the candidate. "3 (S1, S2, S4)" and "2 (S1 changed)" name voters.
   const sids = (text.match(/(?<=s)\d+/g) ?? []).map(Number);
-  const namesCandidate = sids.length === 1 && !/\p{L}/u.test(text.replace(candidateWords, ""));
+  const namesCandidate = sids.length === 1 && !/[\p{L}+]/u.test(text.replace(candidateWords, ""));
   return { count: Number(count), sids: namesCandidate ? sids : [] };
 }
 
-const candidateWords = /s\d+|\b(?:votes?|for|to|has|gets|got|with)\b|[获獲得有投给給了票张張]/g;
+/** In "投给 S2", S2 gets the votes. In "S2 投票", it casts one. */
+const candidateWords =
+  /s\d+|\b(?:votes?|all|for|to|has|gets|got|receive[sd]|wins|won|with)\b|投(?=[给給了 ]*s)|[当當][选選]|[获獲得有都给給了票张張]/g;
