@@ -15,6 +15,7 @@ test.each([
   ["Five servers, S3 was the leader. It crashed. We start it.", "5 --leader 3 --fail 3 --restart 3"],
   ["Five servers, S5 leads. S5 fails, and then the new leader fails.", "5 --leader 5 --fail 5 --fail leader"],
   ["5 servers, the network splits into 1,2 and 3,4,5.", "5 --partition 1,2/3,4,5"],
+  ["5 servers, the network splits into 1,2 and 5,3,4.", "5 --partition 1,2/3,4,5"],
   ["Five servers. S3 leads. S3 goes down. Which server will be elected, and why?", "5 --leader 3 --fail 3"],
   ["An ensemble has five nodes. Three nodes fail. Can it still elect a leader?", "5 --fail 3,4,5"],
   ["S1, S2 and S3 start in turn.", "3 --start 1,2,3"],
