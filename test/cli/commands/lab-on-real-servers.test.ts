@@ -108,12 +108,8 @@ test("a server that exits during the election of the initial leader is reported"
   ]);
 });
 
-// Each attempt opens the same ports again. On a busy machine, one can still be in use.
-test("if a heavy server elects itself, the set-up starts afresh, and gives up after five attempts", {
-  retry: 2,
-}, async () => {
+test("if a heavy server elects itself, the set-up starts afresh, and gives up after five attempts", async () => {
   const starts = join(home, "starts");
-  rmSync(starts, { force: true });
   const java = withJava(`basename "$PWD" >> ${starts}
 case "$PWD" in *-1) echo ' - LEADING' ;; *) echo ' - LOOKING' ;; esac
 exec sleep 600`);
