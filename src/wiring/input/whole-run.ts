@@ -12,10 +12,10 @@ import { simulateTrace } from "../simulate.ts";
 
 /**
  * Returns the run of the header, if the recorded lines are only a part of it. Returns undefined if the trace is to be
- * told as it is: one from logs, or a whole one, even if today's simulation runs differently.
+ * shown as it is: one from logs, or a whole one, even if today's simulation runs differently.
  *
  * @param otherRun the fault of an incomplete trace whose header gives other lines. It says how to run the header.
- * @throws InputError if the trace is incomplete, and is no part of that run
+ * @throws InputError if the trace is incomplete, and is not a part of that run
  */
 export async function findWholeRun(
   { name: file, header }: Pick<OpenTrace, "name" | "header">,

@@ -3,9 +3,9 @@ import { initialServerStates } from "../cluster/servers.ts";
 import type { Header, ServerState } from "../format/events.ts";
 import { type AnyLine, type AnyResult, isHeader, isResult, type RoleEvent } from "../format/protocol-events.ts";
 
-/** What is kept of a trace to tell whether it is whole, and to compare it with a run: one number for each line. */
+/** Keeps one number for each line of a trace, to detect missing lines and to compare the trace with a run. */
 export class LineRecord {
-  /** Of the lines after the header. */
+  /** The header has no fingerprint. */
   readonly fingerprints: number[] = [];
   /** How many lines of the file come before the first event. An indented header has many. */
   headerLines = 0;
