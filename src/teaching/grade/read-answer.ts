@@ -96,6 +96,6 @@ function readDigits(answer: string): WrittenCount | undefined {
   return { count: Number(count), sids: namesCandidate ? sids : [] };
 }
 
-/** In "投给 S2", S2 gets the votes. In "S2 投票", it casts one. */
+/** S2 gets the votes in "S2 with 3" and "投给 S2". It may only cast one in "3 with S2" and "S2 投票". */
 const candidateWords =
-  /s\d+|\b(?:votes?|all|for|to|has|gets|got|receive[sd]|wins|won|with)\b|投(?=[给給了 ]*s)|[当當][选選]|[获獲得有都给給了票张張]/g;
+  /s\d+|\b(?:votes?|all|for|to|has|gets|got|receive[sd]|wins|won|with(?! s))\b|投(?=[给給了 ]*s)|[当當][选選]|有(?! ?s)|[获獲得都给給了票张張]/g;
