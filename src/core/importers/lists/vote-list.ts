@@ -116,10 +116,14 @@ const significantEnglish = new RegExp(
 const significantChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
-/** Marks that cross a vote out. The x in "(x, y)" only names a part of a vote. */
-const crossingOut = /[×✗✘✕✖❌❎☒🚫⛔💀☠💥🔴]|~~|\bx\b(?!, ?y)/iu;
+/** Marks that cross a vote out. */
+const crossingOut = /[×✗✘✕✖❌❎☒🚫⛔💀☠💥🔴]|~~/u;
+/** An x after a vote, at the start, or just before a vote, but not in "3.x" or "Question X:". `\0` stands for the vote. */
+const crossingOutByX = /\0[\s([]*x\b|^\W*x\b|(?<![\w.])x[ \t)\]]*\0/i;
 
 /** An importer must not skip such a text, or it could simulate the wrong scenario. */
 function hasSignificantWords(text: string): boolean {
-  return [/\d/, crossingOut, significantEnglish, significantChinese].some((pattern) => pattern.test(text));
+  return [/\d/, crossingOut, crossingOutByX, significantEnglish, significantChinese].some((pattern) =>
+    pattern.test(text),
+  );
 }

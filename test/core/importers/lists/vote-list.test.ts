@@ -109,6 +109,11 @@ test.each(["(3,9) ✗", "(3,9) ☒", "(3,9) 🚫", "(3,9) 💀", "(3,9) x", "(3,
   },
 );
 
-test("takes the x of a heading (x, y) for no cross", () => {
-  expect(readVoteList("Votes (x, y): (1, 8) (2, 8) (4, 7)", "f")).toBeDefined();
+test.each(["x S1 (1,8)\nS2 (2,8)", "S1 (1,8)\n[x] S2 (2,8)"])("refuses the crossed-out server in %j", (text) => {
+  expect(readVoteList(text, "f")).toBeUndefined();
+  expect(readVoteList(text.replace("x", " "), "f")).toBeDefined();
+});
+
+test.each(["ZooKeeper 3.x votes:", "ZooKeeper 3.x", "Question X:"])("the x in %j crosses no vote out", (title) => {
+  expect(readVoteList(`${title} (1,8) (2,8) (3,9)`, "f")).toBeDefined();
 });
