@@ -12,7 +12,11 @@ function addSwitches(code: string, id: string): string | undefined {
 }
 
 const mutantsPlugin: Plugin = { name: "mutants", transform: { order: "pre", handler: addSwitches } };
-const additions = { plugins: [mutantsPlugin], test: { setupFiles: ["test/suites/mutation/setup.ts"] } };
+// runner.mjs can stop an endless loop only in a thread.
+const additions = {
+  plugins: [mutantsPlugin],
+  test: { setupFiles: ["test/suites/mutation/setup.ts"], pool: "threads" },
+};
 
 const { test = {} } = projectConfig({ mode: "quick", command: "serve" });
 const projects = (test.projects as ViteUserConfig[]).map((project) => mergeConfig(project, additions));
