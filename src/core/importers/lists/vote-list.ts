@@ -119,7 +119,7 @@ const significantChinese =
 /** Marks that cross a vote out. */
 const crossingOut = /[×✗✘✕✖❌❎☒🚫⛔💀☠💥🔴]|~~/u;
 /** An x after a vote, at the start, or just before a vote, but not in "3.x" or "Question X:". `\0` stands for the vote. */
-const crossingOutByX = /\0[\s([]*x\b|^\W*x\b|(?<![\w.])x[ \t)\]]*\0/i;
+const crossingOutByX = /\0[\s([]*x\b|^[^\p{L}\d]*x\b|(?<![\w.])x[ \t)\]]*\0/iu;
 
 /** An importer must not skip such a text, or it could simulate the wrong scenario. */
 function hasSignificantWords(text: string): boolean {

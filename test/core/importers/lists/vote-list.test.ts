@@ -114,6 +114,9 @@ test.each(["x S1 (1,8)\nS2 (2,8)", "S1 (1,8)\n[x] S2 (2,8)"])("refuses the cross
   expect(readVoteList(text.replace("x", " "), "f")).toBeDefined();
 });
 
-test.each(["ZooKeeper 3.x votes:", "ZooKeeper 3.x", "Question X:"])("the x in %j crosses no vote out", (title) => {
-  expect(readVoteList(`${title} (1,8) (2,8) (3,9)`, "f")).toBeDefined();
-});
+test.each(["ZooKeeper 3.x votes:", "ZooKeeper 3.x", "Question X:", "集群X的投票："])(
+  "the x in %j crosses no vote out",
+  (title) => {
+    expect(readVoteList(`${title} (1,8) (2,8) (3,9)`, "f")).toBeDefined();
+  },
+);
