@@ -92,10 +92,12 @@ function readDigits(answer: string): WrittenCount | undefined {
   if (count === undefined || second !== undefined) return undefined;
   // "3 for S2" names the candidate. "3 (S1, S2, S4)" and "2 (S1 changed)" name voters.
   const sids = (text.match(/(?<=s)\d+/g) ?? []).map(Number);
-  const namesCandidate = sids.length === 1 && !/[\p{L}+]/u.test(text.replace(candidateWords, ""));
+  const hasOtherWords = /\p{L}/u.test(text.replace(candidateWords, ""));
+  const namesCandidate = sids.length === 1 && !hasOtherWords && !voterPhrase.test(text);
   return { count: Number(count), sids: namesCandidate ? sids : [] };
 }
 
-/** S2 gets the votes in "S2 with 3" and "投给 S2". It may only cast one in "3 with S2" and "S2 投票". */
 const candidateWords =
-  /s\d+|\b(?:votes?|all|for|to|has|gets|got|receive[sd]|wins|won|with(?! s))\b|投(?=[给給了 ]*s)|[当當][选選]|有(?! ?s)|[获獲得都给給了票张張]/g;
+  /s\d+|\b(?:votes?|all|for|to|has|gets|got|receive[sd]|wins|won|with)\b|[当當][选選]|[获獲得有都投给給了票张張]/g;
+/** In "3 (got S4)" and "3 (S4 votes)", S4 only casts one of the votes. */
+const voterPhrase = /(?:\+|\b(?:has|gets|got|receive[sd]|won|with)|[获獲得有]了?) ?s\d|s\d+ ?(?:votes?\b|[投给給])/;
