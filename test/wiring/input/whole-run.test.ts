@@ -1,8 +1,10 @@
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import * as fc from "fast-check";
 import { describe, expect, test } from "vitest";
-import { explain, run as runScenario, table } from "../../../src/index.ts";
-import { run } from "../../cli/fake-io.ts";
+import { explain, run as runScenario, table, traceLogs } from "../../../src/index.ts";
+import { run, runIn } from "../../cli/fake-io.ts";
 import { sampleRuns } from "../../support/tiers.ts";
 
 const note = /^zk-elect: note: lines are missing from the trace, so the scenario in its header was simulated again.*\n/;
@@ -102,9 +104,87 @@ test("a trace without a count gets the note only if lines are missing", async ()
   expect([part.out, part.err]).toEqual([whole.out, expect.stringMatching(note)]);
 });
 
-test("an event of a later release counts, and does not make a trace a part", async () => {
-  const lines = trace.with(1, '{"type":"weather","t":0}');
-  expect((await tell("table", lines)).err).toBe("");
+test("an event of a later release does not make a whole trace a part", async () => {
+  const counted = trace.map((line) => line.replace(/"events":(\d+)/, (_, count) => `"events":${Number(count) + 1}`));
+  for (const lines of [trace, counted]) {
+    expect(await tell("table", lines.toSpliced(1, 0, '{"type":"weather","t":0}'))).toMatchObject({ code: 0, err: "" });
+  }
+});
+
+test("an unknown event does not stand in for a missing one", async () => {
+  const lines = trace.map((line) => (line.includes('"type":"vote"') ? '{"type":"hidden"}' : line));
+  const { out, err } = await tell("table", lines);
+  expect([out, err]).toEqual([(await tell("table", trace)).out, expect.stringMatching(note)]);
+});
+
+test.each([crash, `--servers 3 --leader 3 --fail 3 --protocol raft`])(
+  "a part is completed although each of its objects has a field of the user's: %s",
+  async (flags) => {
+    const [header = "", ...rest] = await simulate(flags);
+    const tagged = without(rest, "state").map((line) => {
+      const { vote, servers, ...event } = JSON.parse(line);
+      const tag = (value: unknown) => (value?.constructor === Object ? { ...value, run: "monday", index: 7 } : value);
+      return JSON.stringify({ ...event, vote: tag(vote), servers: servers?.map(tag), run: 1 });
+    });
+    expect((await tell("table", [header, ...tagged])).out).toBe((await tell("table", [header, ...rest])).out);
+  },
+);
+
+test("a trace with any event twice is refused", async () => {
+  const law = fc.asyncProperty(fc.integer({ min: 1, max: trace.length - 2 }), async (at) => {
+    expect(await tell("table", trace.toSpliced(at, 0, trace[at] ?? ""))).toMatchObject({
+      code: 2,
+      out: "",
+      err: expect.stringContaining("my run.ndjson: the trace has 1 event more than its result counts"),
+    });
+  });
+  await fc.assert(law, sampleRuns(100));
+});
+
+describe("a trace from logs", async () => {
+  const folder = join(import.meta.dirname, "../../../fixtures/logs/leader-crash");
+  const logTrace = (await runIn(folder, ["trace", ".", "--json"])).out.trimEnd().split("\n");
+  const event = fc.integer({ min: 1, max: logTrace.length - 2 });
+
+  test("is refused at the first line after a gap", async () => {
+    const law = fc.asyncProperty(event, fc.constantFrom("table", "explain", "quiz -f markdown"), async (at, view) => {
+      expect(await tell(view, logTrace.toSpliced(at, 1))).toMatchObject({
+        code: 2,
+        out: "",
+        err: expect.stringContaining(`my run.ndjson:${at + 1}: expected traceLine ${at + 1}, found ${at + 2}`),
+      });
+    });
+    await fc.assert(law, sampleRuns(100));
+  });
+
+  test("is refused if it has a gap and no result, or a line twice", async () => {
+    const oneServer = logTrace.filter((line, at) => at === 0 || JSON.parse(line).sid === 5);
+    expect((await tell("explain", oneServer)).err).toContain("my run.ndjson:2: expected traceLine 2");
+    const doubled = logTrace.toSpliced(3, 0, logTrace[3] ?? "");
+    expect((await tell("explain", doubled)).err).toContain("my run.ndjson:5: expected traceLine 5, found 4");
+  });
+
+  test.each(["table", "explain"])("shows one server with the option that the refusal of %s names", async (view) => {
+    expect(await tell(`${view} --server 5`, logTrace)).toMatchObject({ code: 0, out: expect.stringContaining("S5") });
+  });
+
+  test("is told if it lacks only its end, or has a line of the user's", async () => {
+    expect((await tell("explain", logTrace.slice(0, 9))).out).toContain("The trace is cut off after line 9");
+    const withRemark = logTrace.toSpliced(3, 0, '{"type":"remark","text":"mine"}');
+    const { out } = await tell("table", logTrace);
+    expect(await tell("table", withRemark)).toMatchObject({ code: 0, out });
+  });
+
+  test("is copied with its gaps by table --json", async () => {
+    const part = without(logTrace, "receive");
+    expect((await tell("table --format ndjson", part)).out).toBe(`${part.join("\n")}\n`);
+  });
+
+  test("is refused by the library if its events were filtered", async () => {
+    const whole = await traceLogs({ "zk5.log": readFileSync(join(folder, "zookeeper-5.log")) });
+    expect(await explain(whole)).toContain("S5");
+    await expect(explain({ ...whole, events: whole.events.slice(1) })).rejects.toThrow("expected traceLine 2, found 3");
+  });
 });
 
 test("table --json copies a part as it is", async () => {
@@ -160,8 +240,8 @@ describe("a trace that today's simulation does not give", () => {
       "indented objects",
       (lines: string[]) => lines.map((line) => JSON.stringify(JSON.parse(line), null, 2)).join("\n"),
     ],
-  ])("the command in the refusal runs the header of %s", async (_, join) => {
-    const text = join(without(slower, "commit"));
+  ])("the command in the refusal runs the header of %s", async (_, toText) => {
+    const text = toText(without(slower, "commit"));
     const { err } = await tell("table", [text]);
     const [, count = ""] = /: head -n (\d+) 'my run.ndjson' \| zk-elect table\n$/.exec(err) ?? [];
     const stdin = execFileSync("head", ["-n", count], { input: text, encoding: "utf8" });

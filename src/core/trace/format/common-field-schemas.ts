@@ -23,6 +23,8 @@ export const notMember = v.pipe(
 export const memberList = v.pipe(sids, v.description("the sids in the server's zoo.cfg, if the servers' lists differ"));
 export const serverState = v.picklist(["LOOKING", "FOLLOWING", "LEADING", "OBSERVING", "DOWN"]);
 
+export const traceLine = integerFrom(2, "from logs: the line's number in the whole trace, whose header is line 1");
+
 /** Only traces made from real logs have these. */
 export const logOnlyFields = {
   inferred: v.optional(
@@ -30,4 +32,5 @@ export const logOnlyFields = {
   ),
   at: v.optional(v.pipe(v.string(), v.description("the timestamp as written in the log"))),
   log: v.optional(v.pipe(v.string(), v.description("the log line that shows the event, as file:line"))),
+  traceLine: v.optional(traceLine),
 };
