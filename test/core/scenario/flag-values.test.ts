@@ -75,7 +75,10 @@ test.each([
   ["--servers 3 --zxid 8,(1,7) --fail 2", ["tooFewZxids", 2, 3, expect.anything()]],
   ["--servers 3 --zxid 8,7 --pause 2", ["tooFewZxids", 2, 3, expect.anything()]],
   ["--servers 2 --zxid 8,7,7", ["valueCount", 3, 2, expect.anything()]],
-  ["--servers 3 --leader 3 --restart 1,2", ["failFirst", [1, 2], "--fail 1,2 --restart 1,2"]],
+  [
+    "--servers 3 --leader 3 --restart 1,2",
+    ["failFirst", [1, 2], "--fail 1,2 --restart 1,2", "--restart 1 --restart 2"],
+  ],
   ["--servers 3 --leader 3 --pause 1 --restart 1", ["resumeInstead", 1, "--resume"]],
   ["--servers 3 --leader 3 --fail 1 --resume 1", ["restartDown", 1, "--restart"]],
   ["--servers 3 --start 1,2 --fail 3", ["notInStart", 3]],

@@ -273,7 +273,7 @@ describe("invalid flags", () => {
     [
       { servers: "5", leader: "3", steps: [restart("1,2"), { flag: "resume", text: "4" }] },
       [
-        "--restart: servers 1 and 2 have not crashed; crash them first: --fail 1,2 --restart 1,2",
+        "--restart: servers 1 and 2 have not crashed; to restart one server at a time, write --restart 1 --restart 2; for all at once, write --fail 1,2 --restart 1,2",
         "--resume: server 4 has not been paused; pause it first: --pause 4 --resume 4",
       ],
     ],

@@ -40,3 +40,28 @@ test.each([
   expect(code).toBe(2);
   expect(err).toContain(reason);
 });
+
+test.each([
+  ["--servers 3 --leader 3", "--restart 1,2,3", "--restart 1 --restart 2 --restart 3"],
+  ["--servers 3", "--restart 3,1", "--restart 3 --restart 1"],
+  ["--servers 3 --leader 3 --fail 1", "--restart 1,2", "--restart 1 --restart 2"],
+  [
+    "--servers 5 --leader 3",
+    "--restart 1,2 --write 1 --restart 3,4",
+    "--restart 1 --restart 2 --write 1 --restart 3 --restart 4",
+  ],
+])("after %s, %s first suggests one server at a time, and both suggestions run", async (before, typed, expected) => {
+  const { err } = await simulate(`${before} ${typed}`);
+  const [, inTurn, together] = /one server at a time, write (.+); for all at once, write (.+)\n/.exec(err) ?? [];
+  expect(inTurn).toBe(expected);
+  for (const steps of [inTurn, together]) expect((await simulate(`${before} ${steps}`)).code).toBe(0);
+});
+
+test.each([
+  "--servers 3 --fail leader --restart 1,2",
+  "five-server-restart --restart 1,3",
+  "--servers 3 --leader 3 --wipe 1,2",
+])("%s does not suggest restarts that would be refused", async (typed) => {
+  const { code, err } = await simulate(typed);
+  expect([code, err]).toEqual([2, expect.not.stringContaining("at a time")]);
+});

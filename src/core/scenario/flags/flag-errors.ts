@@ -16,7 +16,7 @@ export function explainFlagErrors(
   issues: readonly ValidationIssue[] = [],
 ): readonly LocatedError[] {
   const located = faults.map((one) => (description.toldFlags?.includes(one.path ?? "") ? { fault: one.fault } : one));
-  const errors = rewriteFlagErrors(located, description.plan?.steps ?? [], issues);
+  const errors = rewriteFlagErrors(located, description, issues);
   const first = errors.find(({ path, fault }) => path?.startsWith("--") && causedByOtherSteps.includes(fault[0]));
   if (!first) return errors;
   return errors.map((one) => (one === first ? { ...one, fault: addCause(one.fault, description) } : one));
@@ -58,9 +58,14 @@ function isKey<T extends object>(key: PropertyKey, of: T): key is keyof T {
 /** Makes the advice say `--restart` and not `restart:`. */
 function rewriteFlagErrors(
   faults: readonly LocatedError[],
-  steps: readonly WrittenStep[],
+  { plan, replacedSteps = [] }: Description & Pick<PlannedDescription, "plan">,
   issues: readonly ValidationIssue[],
 ): readonly LocatedError[] {
+  const steps = plan?.steps ?? [];
+  // After such a crash, `findImpliedCrash` may refuse the restart of one server too.
+  const mayBelieveDown = [...replacedSteps, ...steps.filter(({ withRoles }) => withRoles)].some(
+    ({ kind }) => kind === "fail",
+  );
   return faults.flatMap((one): readonly LocatedError[] => {
     const { fault, path } = one;
     const [kind, sid] = fault;
@@ -71,13 +76,34 @@ function rewriteFlagErrors(
     if (!isKey(kind, fixedByEarlierStep)) return [one];
     const similarErrors = faults.filter((other) => other.path === path && other.fault[0] === kind);
     if (similarErrors[0] !== one) return [];
-    const sids = new Set(similarErrors.map((other) => Number(other.fault[1])));
-    return [{ ...one, fault: [fixedByEarlierStep[kind], [...sids], suggestStops(path, steps, issues)] }];
+    const sids = [...new Set(similarErrors.map((other) => Number(other.fault[1])))];
+    const together = suggestSteps(path, steps, issues, stopFirst);
+    if (path !== "--restart" || mayBelieveDown) return [{ ...one, fault: [fixedByEarlierStep[kind], sids, together] }];
+    return [{ ...one, fault: ["failFirst", sids, together, suggestSteps(path, steps, issues, restartInTurn)] }];
   });
 }
 
-/** The user's steps from the first impossible `option` to the last, each after the crash or pause that it needs. */
-function suggestStops(option: string, steps: readonly WrittenStep[], issues: readonly ValidationIssue[]): string {
+/** Returns the flags that replace a step which needs `running` to be stopped. `members` is its `--members`, if that is new. */
+type Repair = (step: WrittenStep, running: readonly unknown[], members: readonly string[]) => string[];
+
+const stopFirst: Repair = (step, running, members) => [
+  `${step.flag === "resume" ? "--pause" : "--fail"} ${running}`,
+  ...members,
+  formatStepFlag(step),
+];
+
+const restartInTurn: Repair = (step, running, members) =>
+  step.flag === "restart"
+    ? [...members, ...step.targets.map((sid) => `--restart ${sid}`)]
+    : stopFirst(step, running, members);
+
+/** The user's steps from the first impossible `option` to the last, with each impossible one repaired. */
+function suggestSteps(
+  option: string,
+  steps: readonly WrittenStep[],
+  issues: readonly ValidationIssue[],
+  repair: Repair,
+): string {
   const stillRunning = issues.filter(({ fault }) => isKey(fault[0], fixedByEarlierStep));
   const sidsToStop = (index: number) =>
     stillRunning.filter(({ path }) => path[1] === index).map(({ fault }) => fault[1]);
@@ -87,13 +113,14 @@ function suggestStops(option: string, steps: readonly WrittenStep[], issues: rea
   const flags: string[] = [];
   let members = steps[first]?.fields.members;
   for (const [offset, step] of steps.slice(first, steps.findLastIndex(isImpossible) + 1).entries()) {
-    const sids = sidsToStop(first + offset);
-    if (sids.length > 0) flags.push(`${step.flag === "resume" ? "--pause" : "--fail"} ${sids}`);
+    const newMembers: string[] = [];
     if (step.fields.members && step.fields.members !== members) {
       members = step.fields.members;
-      flags.push(`--members ${members}`);
+      newMembers.push(`--members ${members}`);
     }
-    flags.push(formatStepFlag(step));
+    const running = sidsToStop(first + offset);
+    if (running.length > 0) flags.push(...repair(step, running, newMembers));
+    else flags.push(...newMembers, formatStepFlag(step));
   }
   return flags.join(" ");
 }
