@@ -68,7 +68,17 @@ export async function classifyInput(files: readonly string[], options: Diagnosis
   const inDirectories = new Set(directories.flatMap((directory) => directory.files));
   const others = files.filter((file) => !inDirectories.has(file));
   const middleFiles = await findMiddleFiles(others, openQuietly, period, zone);
-  const classified = await classifyFiles(others, (file) => open(file, warn), options, warn, reread, middleFiles);
+  const found = await classifyFiles(others, (file) => open(file, warn), options, warn, reread, middleFiles);
+  const classified = dropPartialFiles(found, traits);
   if (disks) await addDirectories(classified, directories, disks, options.mayLackFiles ?? false, options.diskArguments);
   return { ...options, files, classified, period, traits, warn, reread };
+}
+
+/** A part of a log still shows what happened. A part of a configuration shows problems that it lacks, and hides others. */
+function dropPartialFiles(classified: ClassifiedFiles, traits: Reading["traits"]): ClassifiedFiles {
+  const logs = new Set(classified.sources.map(({ source }) => source.file));
+  const partial = new Set([...traits.keys()].filter((file) => traits.get(file)?.isEndMissing && !logs.has(file)));
+  const errors = Array.from(partial, (file): LocatedError => ({ file, fault: ["partlyUnpacked"] }));
+  const inputFiles = classified.inputFiles.filter(({ file }) => !partial.has(file));
+  return { ...classified, inputFiles, unusable: [...classified.unusable, ...errors] };
 }
