@@ -5,10 +5,22 @@ import {
   refuseOtherProtocol,
 } from "../teaching/check/check-election.ts";
 import { validateCheckSettings } from "../wiring/check.ts";
+import { type OptionNames, refuseUnknownOptions } from "./options.ts";
 import { resolveCluster, type Scenario, type ScenarioOptions } from "./scenario.ts";
 
 /** Options for checking an election from code. Each field is named after a command-line option of `zk-elect check`. */
 export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"> {}
+
+const optionNames: OptionNames<CheckOptions> = {
+  wait: true,
+  slow: true,
+  faults: true,
+  property: true,
+  states: true,
+  walks: true,
+  seed: true,
+  set: true,
+};
 
 /**
  * Checks a scenario's last election for safety violations, like `zk-elect check`. It tries every order in which the
@@ -22,6 +34,7 @@ export interface CheckOptions extends CheckSettings, Pick<ScenarioOptions, "set"
  * @throws InputError for an invalid scenario or option, or a scenario without an election
  */
 export function check(scenario: Scenario, options: CheckOptions = {}): CheckResult {
+  refuseUnknownOptions(options, optionNames);
   const settings = validateCheckSettings(options, "");
   return checkElection(resolveCluster(scenario, options, refuseOtherProtocol), settings);
 }

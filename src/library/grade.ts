@@ -2,7 +2,7 @@ import { InputError } from "../core/errors/input-error.ts";
 import { formatErrorCode } from "../core/messages/format-error.ts";
 import type { GradeDocument } from "../teaching/grade/document.ts";
 import { type Files, openFile } from "./in-memory-files.ts";
-import type { TextOptions } from "./options.ts";
+import { refuseUnknownOptions, type TextOptions } from "./options.ts";
 import { createStyle } from "./style.ts";
 
 /**
@@ -12,6 +12,7 @@ import { createStyle } from "./style.ts";
  * @throws InputError if no file is given, or for an unknown language
  */
 export async function grade(files: Files, options: Pick<TextOptions, "language"> = {}): Promise<GradeDocument> {
+  refuseUnknownOptions(options, { language: true });
   const { language } = createStyle(options).messages;
   const names = Object.keys(files ?? {});
   if (names.length === 0) throw new InputError([{ path: "files", fault: ["emptyFile"] }]);

@@ -5,7 +5,7 @@ import type { TraceEvent, TraceLine } from "../core/trace/format/events.ts";
 import type { Zone } from "../real-ensembles/logs/time/time-zone.ts";
 import { readScenario } from "../wiring/protocols/parse-scenario.ts";
 import { createMemoryAccess, type Files, isStream, openFile } from "./in-memory-files.ts";
-import { resolveFormat, type TextOptions } from "./options.ts";
+import { refuseUnknownOptions, resolveFormat, type TextOptions, textOptionNames } from "./options.ts";
 import type { Run } from "./simulate.ts";
 import { createStyle } from "./style.ts";
 
@@ -27,7 +27,9 @@ export interface TraceLogsOptions {
  *
  * @throws InputError if no file is a server log, or if the requested election does not exist
  */
-export async function traceLogs(files: Files, { all, election, zone = 0 }: TraceLogsOptions = {}): Promise<Run> {
+export async function traceLogs(files: Files, options: TraceLogsOptions = {}): Promise<Run> {
+  refuseUnknownOptions(options, { all: true, election: true, zone: true });
+  const { all, election, zone = 0 } = options;
   checkFiles(files);
   const { openLogs } = await import("../real-ensembles/diagnose/input/identify-logs.ts");
   const { checkElectionsFound, createElectionFilter, traceElections } = await import(
@@ -67,6 +69,7 @@ export interface DiagnoseOptions extends TextOptions {
  * @throws InputError if no file has anything to diagnose
  */
 export async function diagnose(files: Files, options: DiagnoseOptions = {}): Promise<string> {
+  refuseUnknownOptions(options, { ...textOptionNames, format: true, zone: true });
   const { zone = 0 } = options;
   const format = resolveFormat(options.format ?? "text", diagnoseFormats);
   const style = createStyle(options);

@@ -1,5 +1,6 @@
 import { unknownNameErrorCode } from "../core/errors/did-you-mean.ts";
 import { InputError } from "../core/errors/input-error.ts";
+import { describeValue } from "../core/errors/quote-value.ts";
 import { isMapping } from "../core/formats/object-type-guards.ts";
 import type { Language } from "../core/messages/languages.ts";
 
@@ -11,6 +12,24 @@ export interface TextOptions {
   readonly width?: number;
   /** Use only ASCII symbols. Text from the scenario itself is not converted. */
   readonly ascii?: boolean;
+}
+
+/** Lists every field of `Options`, so that the compiler notices one that is missing. */
+export type OptionNames<Options> = Readonly<Record<keyof Options, true>>;
+
+export const textOptionNames: OptionNames<TextOptions> = { language: true, width: true, ascii: true };
+
+/** An option whose value is undefined counts as not given. */
+export function refuseUnknownOptions<Options extends object>(options: Options, names: OptionNames<Options>): void {
+  if (typeof options === "string") {
+    const example = `{ ${Object.keys(names)[0]}: … }`;
+    throw new InputError([{ path: "options", fault: ["expected", ["objectSuchAs", example], describeValue(options)] }]);
+  }
+  const known = Object.keys(names);
+  const errors = Object.entries(options)
+    .filter(([name, value]) => value !== undefined && !known.includes(name))
+    .map(([name]) => ({ path: "options", fault: unknownNameErrorCode("option", name, known) }));
+  if (errors.length > 0) throw new InputError(errors);
 }
 
 export function validateFormat<T extends string>(format: T, known: readonly T[]): T {
