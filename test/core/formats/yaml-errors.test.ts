@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
-import { expect } from "vitest";
+import { expect, test } from "vitest";
+import { readYaml } from "../../../src/core/formats/yaml.ts";
 import { builtinScenarios } from "../../../src/core/importers/builtin-scenarios.ts";
 import { sampleEach, sampleRuns, slowTest } from "../../support/tiers.ts";
 import { problemsOf } from "../scenario/helpers.ts";
@@ -51,4 +52,10 @@ slowTest("no random edit of a scenario produces an error in the parser's jargon"
     }),
     sampleRuns(150),
   );
+});
+
+test("an anchor may have 1,000 aliases, and no more", async () => {
+  const withAliases = (count: number) => readYaml(`zxid: &same 8\nothers: [${Array(count).fill("*same")}]\n`);
+  expect((await withAliases(1000)).errors).toEqual([]);
+  expect((await withAliases(1001)).errors).toMatchObject([{ fault: ["aliasesForTooMuch"] }]);
 });
