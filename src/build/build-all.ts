@@ -3,9 +3,9 @@ import { rmSync, writeFileSync } from "node:fs";
 import { build, type OutputChunk } from "rolldown";
 import { buildProgram } from "./bundle-cli.ts";
 import { bundlePageScripts } from "./bundle-html-page.ts";
+import { findPackages, formatCycloneDx, formatLicences } from "./bundled-packages.ts";
 import { commonOptions, listSources, oldestBrowsers } from "./bundler.ts";
 import { beginBuild } from "./checkout.ts";
-import { licencesOf } from "./licences.ts";
 import { sourcePlugins } from "./source-plugins.ts";
 
 /** The library must run in browsers too. It is not minified, to keep stack traces readable. */
@@ -35,5 +35,7 @@ const contents = {
   page: page.flatMap(listSources),
 };
 writeFileSync("dist/.contents.json", JSON.stringify(contents));
-writeFileSync("dist/THIRD_PARTY_LICENSES.txt", licencesOf(Object.values(contents).flat()));
+const packages = findPackages(Object.values(contents).flat());
+writeFileSync("dist/THIRD_PARTY_LICENSES.txt", formatLicences(packages));
+writeFileSync("dist/bom.cdx.json", formatCycloneDx(packages));
 writeStamp();

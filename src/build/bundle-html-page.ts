@@ -3,10 +3,10 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { browserslistToTargets, bundle } from "lightningcss";
 import { build, type OutputChunk } from "rolldown";
+import { findPackages, formatLicences } from "./bundled-packages.ts";
 import { listSources, oldestBrowsers, root, virtualModule } from "./bundler.ts";
 import { scenariosPlugin } from "./embed-fixtures.ts";
 import { traditionalPlugin } from "./generate-traditional-chinese.ts";
-import { licencesOf } from "./licences.ts";
 
 const folder = join(root, "src/teaching/page");
 
@@ -36,7 +36,7 @@ export function bundlePageScripts() {
 export const pagePlugin = virtualModule("virtual:page", async () => {
   const [player, engine] = await bundlePageScripts();
   // The player carries the engine's licences too, because the engine is compressed and nobody could read them there.
-  const licences = licencesOf([player, engine].flatMap(listSources)).replaceAll("*/", "* /");
+  const licences = formatLicences(findPackages([player, engine].flatMap(listSources))).replaceAll("*/", "* /");
   const texts = {
     player: `/*! This page includes these libraries:\n\n${licences}*/\n${player.code}`,
     engine: gzipSync(engine.code, { level: 9 }).toString("base64"),

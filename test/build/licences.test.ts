@@ -24,6 +24,21 @@ test("the package has the licence of every library in the program, the library a
   expect(missing).toEqual([]);
 });
 
+test("the CycloneDX list has every bundled library, in the version of the lock file", () => {
+  const { bundled } = checkLicences(Object.values(contents).flat(), "");
+  const locked = JSON.parse(read("package-lock.json")).packages;
+  const { metadata, components } = JSON.parse(read("dist/bom.cdx.json"));
+  expect(metadata.component.purl).toBe(`pkg:npm/zk-elect@${locked[""].version}`);
+  expect(components).toEqual(
+    bundled.sort().map((folder) => {
+      const { version, license } = locked[folder];
+      const name = folder.split("node_modules/").at(-1) ?? "";
+      const purl = `pkg:npm/${name.split("/").map(encodeURIComponent).join("/")}@${version}`;
+      return { type: "library", name, version, purl, licenses: [{ expression: license }] };
+    }),
+  );
+});
+
 sampleEach(["simulate", "explain", "learn", "scenarios"])(
   "the page of %s has the licence of every library in it",
   async (command) => {

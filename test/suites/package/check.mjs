@@ -110,6 +110,7 @@ function checkProgram(project, env) {
 function checkShippedFiles(project) {
   const installed = join(project, "node_modules/zk-elect");
   assert.match(readFileSync(join(installed, "dist/THIRD_PARTY_LICENSES.txt"), "utf8"), /^open \d/m);
+  assert.match(readFileSync(join(installed, "dist/bom.cdx.json"), "utf8"), /"purl": "pkg:npm\/yaml@\d/);
 
   for (const page of readdirSync(installed, { recursive: true }).filter((file) => file.endsWith(".md"))) {
     for (const [, target] of readFileSync(join(installed, page), "utf8").matchAll(/\]\((?!https?:)([^)#]+)/g)) {
