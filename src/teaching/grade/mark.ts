@@ -12,7 +12,15 @@ import {
 } from "../../core/views/election-table/blank/sheet.ts";
 import { listMiscomparedVotes } from "../quiz/miscomparisons.ts";
 import type { Mistake } from "../quiz/questions.ts";
-import { isEmpty, readCount, readState, readVote, saysAbsent, type WrittenVote } from "./read-answer.ts";
+import {
+  isEmpty,
+  listNamedServers,
+  readCount,
+  readState,
+  readVote,
+  saysAbsent,
+  type WrittenVote,
+} from "./read-answer.ts";
 
 export interface Mark extends Cause {
   readonly gap: Gap;
@@ -39,7 +47,7 @@ export type Fault =
 export function markRow({ cells, candidates }: SheetRow, written: readonly (string | undefined)[]): Mark[] {
   const marks = cells.flatMap((gap, column) => {
     const text = written[column] ?? "";
-    return isGap(gap) ? [{ gap, column, written: text, verdict: judge(gap, text) }] : [];
+    return isGap(gap) ? [{ gap, column, written: text, verdict: judge(gap, text, candidates) }] : [];
   });
   if (marks.every(({ verdict }) => verdict !== "wrong")) return marks;
   const ofStates = findCauseOfStates(marks);
@@ -53,7 +61,8 @@ export function markRow({ cells, candidates }: SheetRow, written: readonly (stri
 function findCause(gap: Gap, written: string, candidates: Candidates | undefined): Cause {
   const { right, why } = gap;
   if (why.kind === "count") {
-    const { count, sids: [sid] = [] } = readCount(written) ?? {};
+    const { count, sids = [] } = readCount(written) ?? {};
+    const sid = sids.find((one) => !why.tied.includes(one));
     return count === right && sid !== undefined ? { fault: { kind: "fewerVotes", sid } } : {};
   }
   const answer = readVote(written);
@@ -65,18 +74,32 @@ function findCause(gap: Gap, written: string, candidates: Candidates | undefined
   return { fault, misconception: fits?.[0] };
 }
 
-export function judge(gap: Gap, written: string): Mark["verdict"] {
+export function judge(gap: Gap, written: string, candidates?: Candidates): Mark["verdict"] {
   if (isEmpty(written)) return "empty";
-  if (isRight(gap, written)) return "right";
+  if (isRight(gap, written)) return namesOtherServer(gap, written, candidates) ? "unreadable" : "right";
   const read = { vote: readVote, state: readState, count: readCount }[gap.kind];
   return read(written) === undefined && !saysAbsent(written) ? "unreadable" : "wrong";
+}
+
+/** Only a person can tell whether S4 is a candidate or a voter, in "3 (S4 leads)" and in "3 with S4". */
+function namesOtherServer({ right, why }: Gap, written: string, candidates: Candidates | undefined): boolean {
+  const listNamed = (answer?: { words: string }) => listNamedServers(answer?.words ?? "", candidates?.sids ?? []);
+  if (typeof right === "object")
+    return listNamed(readVote(written))
+      .flat()
+      .some((sid) => sid !== right.leader);
+  if (why.kind !== "count") return false;
+  const areCandidates = (sids: number[]) => sids.every((sid) => why.tied.includes(sid));
+  const areVoters = (sids: number[]) =>
+    sids.length === why.voters.length && why.voters.every((sid) => sids.includes(sid));
+  return !listNamed(readCount(written)).every((sids) => areCandidates(sids) || areVoters(sids));
 }
 
 function isRight({ right, why }: Gap, written: string): boolean {
   if (typeof right === "object") return isVote(readVote(written), right);
   if (why.kind === "count") {
     const { count, sids = [] } = readCount(written) ?? {};
-    return count === right && (sids.length === 0 || sids.some((sid) => why.tied.includes(sid)));
+    return count === right && sids.every((sid) => why.tied.includes(sid));
   }
   if (isAbsence(right)) return saysAbsent(written);
   const answer = readState(written);

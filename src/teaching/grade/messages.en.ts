@@ -80,7 +80,7 @@ export const messages = {
   endsEarly: (line: number) => `The output ends too early, with line ${line}.`,
   wrong: (written: string, right: string) => `You wrote ${written}. The answer is ${right}.`,
   unreadable: (written: string, kind: Gap["kind"], right: string) =>
-    `${written} cannot be read; write ${answerForms[kind]}. The answer is ${right}.`,
+    `${written} cannot be read; write ${answerForms[kind]}, and nothing else. The answer is ${right}.`,
   empty: (right: string) => `The gap is empty. The answer is ${right}.`,
 };
 

@@ -59,6 +59,6 @@ export const messages: GradeMessages = {
   firstMistake: (line) => `第一处错误在第 ${line} 行：`,
   endsEarly: (line) => `输出在第 ${line} 行就结束了，还不完整。`,
   wrong: (written, right) => `你填的是 ${written}，答案是 ${right}。`,
-  unreadable: (written, kind, right) => `无法识别 ${written}，${answerForms[kind]}。答案是 ${right}。`,
+  unreadable: (written, kind, right) => `无法识别 ${written}，${answerForms[kind]}，不要写别的内容。答案是 ${right}。`,
   empty: (right) => `这个空没有填。答案是 ${right}。`,
 };

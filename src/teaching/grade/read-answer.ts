@@ -20,10 +20,14 @@ export function isEmpty(written: string): boolean {
   return /^[(),\s]*$/.test(simplify(written));
 }
 
-export type WrittenVote = { readonly leader: number; readonly zxid: bigint } & Partial<Pick<Vote, "peerEpoch">>;
+export interface WrittenVote extends Partial<Pick<Vote, "peerEpoch">> {
+  readonly leader: number;
+  readonly zxid: bigint;
+  readonly words: string;
+}
 
 const votePattern =
-  /^(\()? ?(?:(?:s|my)?id[=:])?s?(\d+)(?: ?, ?| )(?:zxid[=:])?([\dx:a-f]+)(?: ?, ?(?:epoch[=:]|e)?(\d+))?(?![\w:]) ?(\))?(.*)$/;
+  /^(\()? ?(?:(?:s|my)?id[=:])?s?(\d+)(?: ?, ?| )(?:zxid[=:])?([\dx:a-f]+)(?: ?, ?(?:epoch[=:]|e)?(\d+))?(?![\w:]| ?[号號]) ?(\))?(.*)$/;
 const anyVote = /\d(?: ?, ?| )(?:zxid[=:])?\d/;
 
 /** Reads "(2, 8)", "2,8" and "(sid=2, zxid=8)". Words may follow, unless they hold a second vote. */
@@ -36,7 +40,7 @@ export function readVote(written: string): WrittenVote | undefined {
   const hasEnded = closes || words === "" || (!opens && /^[ ,(]*\p{L}/u.test(words));
   const zxid = parseZxid(/^\d+$/.test(zxidText) ? BigInt(zxidText) : zxidText);
   if (typeof zxid !== "bigint" || !hasEnded || anyVote.test(words)) return undefined;
-  return { leader: Number(sid), zxid, ...(epoch !== undefined && { peerEpoch: Number(epoch) }) };
+  return { leader: Number(sid), zxid, words, ...(epoch !== undefined && { peerEpoch: Number(epoch) }) };
 }
 
 const stateWords: readonly (readonly [PeerState, RegExp])[] = [
@@ -64,40 +68,55 @@ export function saysAbsent(written: string): boolean {
 
 export interface WrittenCount {
   readonly count: number;
-  /** The servers that are said to have that many votes. */
+  /** The servers that are said to have that many votes, as in "S2: 3". */
   readonly sids: readonly number[];
+  /** The rest of the text. */
+  readonly words: string;
 }
 
 /** Reads "3", "3 of 5", "1 each" and "three". Several counts must each name their server, as in "S2: 3, S4: 1". */
 export function readCount(written: string): WrittenCount | undefined {
   // In "(2, 8): 3", the vote stands for its server.
   const text = simplify(written).replace(/\(s?(\d+),[^()]*\)(?= ?:)/g, "s$1");
-  return readDigits(text) ?? readDigits(text.replace(countWord, (word) => ` ${toNumber(word)}`));
+  return readDigits(text) ?? readDigits(toDigits(text));
 }
 
 const countWords = "zero零 one一 two二两兩 three三 four四 five五 six六 seven七 eight八 nine九".split(" ");
 /** Not in "no one", "十三" or "一半". */
 const countWord =
-  /(?<!no |[-a-z])(?:zero|one|two|three|four|five|six|seven|eight|nine)\b|(?<![十百第])[零一二两兩三四五六七八九](?=[票张張个個]|\P{sc=Han}|$)/gu;
+  /(?<!no |[-a-z])(?:zero|one|two|three|four|five|six|seven|eight|nine)\b|(?<![十百第])[零一二两兩三四五六七八九](?=[票张張个個号號]|\P{sc=Han}|$)/gu;
 const toNumber = (word: string) => countWords.findIndex((words) => words.includes(word));
+const toDigits = (text: string) => text.replace(countWord, (word) => ` ${toNumber(word)}`);
 
 function readDigits(answer: string): WrittenCount | undefined {
-  const text = answer.replace(/(?:of|\/|共)\s*\d+/g, "");
-  const named = [...text.matchAll(/(?:(?<!\d)(\d+)[ 号號]?)?: *(\d+)/g)];
-  if (named.length > 0) {
-    const count = maxOf(named.map(([, , digits]) => Number(digits)));
-    return { count, sids: named.flatMap(([, sid, digits]) => (sid && Number(digits) === count ? Number(sid) : [])) };
+  const text = answer.replace(/(?:of|\/|共)\s*\d+|each server|每.{2,3}器/g, "");
+  const tally = [...text.matchAll(countAfterColon)];
+  if (tally.length > 0) {
+    const count = maxOf(tally.map(([, , digits]) => Number(digits)));
+    const sids = tally.flatMap(([, sid, digits]) => (sid && Number(digits) === count ? Number(sid) : []));
+    const words = text.replace(countAfterColon, (all, sid, digits) => (sid || Number(digits) === count ? ":" : all));
+    return { count, sids, words };
   }
-  const [count, second] = text.match(/(?<![s\d])\d+/g) ?? [];
+  const [count, second] = listNumbers(text.replace(serverName, " "));
   if (count === undefined || second !== undefined) return undefined;
-  // "3 for S2" names the candidate. "3 (S1, S2, S4)" and "2 (S1 changed)" name voters.
-  const sids = (text.match(/(?<=s)\d+/g) ?? []).map(Number);
-  const hasOtherWords = /\p{L}/u.test(text.replace(candidateWords, ""));
-  const namesCandidate = sids.length === 1 && !hasOtherWords && !voterPhrase.test(text);
-  return { count: Number(count), sids: namesCandidate ? sids : [] };
+  return { count, sids: [], words: text.replace(nameOrNumber, (_, name) => name ?? ":") };
 }
 
-const candidateWords =
-  /s\d+|\b(?:votes?|all|for|to|has|gets|got|receive[sd]|wins|won|with)\b|[当當][选選]|[获獲得有都投给給了票张張]/g;
-/** In "3 (got S4)" and "3 (S4 votes)", S4 only casts one of the votes. */
-const voterPhrase = /(?:\+|\b(?:has|gets|got|receive[sd]|won|with)|[获獲得有]了?) ?s\d|s\d+ ?(?:votes?\b|[投给給])/;
+const countAfterColon = /(?:(?<!\d)(\d+)[ 号號]?)?: *(\d+)(?!\d| ?[号號])/g;
+const listNumbers = (text: string) => (text.match(/\d+/g) ?? []).map(Number);
+
+const serverName = /(?:(?<![a-z'’])s|server|node|zk|(?<!zx)id=?|器|[节節][点點]) *\d+|(?<!\d)\d+ ?[号號]/g;
+const nameOrNumber = new RegExp(`(${serverName.source})|\\d+`, "g");
+const serverList = new RegExp(`(?:(?:${serverName.source})(?:[ ,+&/和与與及]|and)*)+`, "g");
+/** "8 > 7", whose sign `simplify` has made a bracket, "epoch 1" and "3 votes". */
+const otherNumber = /(?<!\d)\d+ ?[()=] ?\d+|(?:epoch|zxid)[ =:]?[\dx:]+|(?<!\d)\d+ ?(?:votes|票)/g;
+
+/**
+ * Returns each list of servers in the words around an answer: "S2 wins with S1 and S4" has [2] and [1, 4].
+ * A bare number may name a server too, if it is one of `sids`.
+ */
+export function listNamedServers(words: string, sids: readonly number[]): number[][] {
+  const lists = toDigits(words).match(serverList) ?? [];
+  const bare = listNumbers(words.replace(serverName, " ").replace(otherNumber, " "));
+  return [...lists.map(listNumbers), bare.filter((number) => sids.includes(number))];
+}

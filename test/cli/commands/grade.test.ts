@@ -40,9 +40,14 @@ test("the report has the score, the task, and the first mistake in its row", asy
 });
 
 test.each([
-  [0, "no idea", 'no idea" cannot be read; write a vote as (sid, zxid). The answer is (1, 8).'],
-  [3, "many", 'many" cannot be read; write one number. The answer is 1.'],
-  [9, "L", 'L" cannot be read; write LEADING, FOLLOWING, LOOKING or OBSERVING. The answer is LEADING.'],
+  [0, "no idea", 'no idea" cannot be read; write a vote as (sid, zxid), and nothing else. The answer is (1, 8).'],
+  [3, "many", 'many" cannot be read; write one number, and nothing else. The answer is 1.'],
+  [7, "3 (S4 leads)", 'leads)" cannot be read; write one number, and nothing else. The answer is 3.'],
+  [
+    9,
+    "L",
+    'L" cannot be read; write LEADING, FOLLOWING, LOOKING or OBSERVING, and nothing else. The answer is LEADING.',
+  ],
   [0, "", "The gap is empty. The answer is (1, 8)."],
 ])("in gap %i, %j is no mistake about the election, and each format says so", async (gap, answer, comment) => {
   const stdin = await fillIn(rightAnswers.with(gap, answer));

@@ -2,7 +2,7 @@ import * as fc from "fast-check";
 import { expect, test } from "vitest";
 import { buildSheet } from "../../../src/core/views/election-table/blank/build-sheet.ts";
 import { sheetWordingOf } from "../../../src/core/views/election-table/blank/render.ts";
-import { isGap } from "../../../src/core/views/election-table/blank/sheet.ts";
+import { isGap, type SheetRow } from "../../../src/core/views/election-table/blank/sheet.ts";
 import { parseTask, planTask, runTask } from "../../../src/core/views/election-table/blank/task.ts";
 import { markRow } from "../../../src/teaching/grade/mark.ts";
 import { messages as grade } from "../../../src/teaching/grade/messages.en.ts";
@@ -40,7 +40,10 @@ test.each([
     "(zxid=8, sid=2)",
     "(2, 8) because 8 > 7",
     "2,8 as S2 wins",
-    "（2，8）因为 S1、S2 的 zxid 相同",
+    "（2，8）因为 S2 的 zxid 最大",
+    "(2, 8) because 2 > 1",
+    "(2, 8) as 8 is more than 7",
+    "(2, 8) in epoch 1, with 3 votes",
   ],
   [
     "wrong",
@@ -51,11 +54,13 @@ test.each([
     "(2, 8, e2)",
     "(zxid=2, sid=8)",
     "(4, 7) because 4 > 2",
+    "(4, 7) as S2 loses",
     "down",
     "-",
   ],
   ["unreadable", "S2", "2", "28", "(2, __)", "(2, 8) or (4, 7)", "no idea", "(2, 8a)", "LEADING"],
   ["unreadable", "(2, 8) 4,7", "(4, 7) → (2, 8)", "(2, 8) or zxid=7, sid=4", "(2, 8 or 7)", "2, 8.5", "2,8/7"],
+  ["unreadable", "(2,8) -> S4", "(2,8) -> 4", "(2, 8) S9 leads", "（2，8）因为 S1、S2 的 zxid 相同"],
   ["unreadable", "(epoch=2, zxid=8)", "(2, 8, 1, 4)"],
   ["empty", "", " ", "(__, __)", "（__，__）", "(\\_\\_, \\_\\_)", "()"],
 ])("these votes are %s", (verdict, ...texts) => {
@@ -105,25 +110,15 @@ test.each([
     "S2三票",
     "3 for one server",
   ],
-  ["right", "3 (S1, S2, S4)", "3 (S1 and S4 changed)", "(2, 8): 3", "votes: 3", "2号：3票"],
-  ["right", "3 (S4 changed)", "3 (S4 改投)", "3 with S1's vote", "3 (S4 投票)", "3 (+S4)", "3 (S2 wins)"],
-  ["right", "3 with S4", "3（有S4）", "3 (got S4)", "3 (received S4 vote)", "3, S4 votes", "3 (有了 S4)"],
-  [
-    "wrong",
-    "3 votes for S4",
-    "S4 has 3",
-    "S4 with 3 votes",
-    "S4 有 3 票",
-    "S4 got 3",
-
-    "S4 获得 3 票",
-    "3 (S4)",
-  ],
-  ["right", "S4投了，3票", "S4 投票，3 票", "3 (won S4)", "3票（S4给了票）"],
-  ["wrong", "3 (S4 wins)", "S4 received 3 votes", "3 (all for S4)", "3 票，S4 当选", "3 票（都投给 S4）"],
+  ["right", "(2, 8): 3", "votes: 3", "2号：3票", "it's 3", "3 (S2 wins)", "3 for server 2", "二号三票"],
+  ["right", "3 (S1, S2, S4)", "3 (S4+S2+S1)", "S2 has 3: S1, S2 and S4", "3票（S1、S2和S4）", "S2: 3 (1, 2, 4)"],
+  ["unreadable", "3 (S4 leads)", "S4 leads with 3", "S4 votes: 3", "3 with S4", "3 for S12", "S4 三票", "四号三票"],
+  ["unreadable", "3 (S1 and S4 changed)", "3 (S1, S2, S3)", "3 (S1, S2, S4, S5)", "3 (S1, S2, S2)"],
+  ["unreadable", "S4 has 3 (S1, S2, S4)", "3 (S4 leads, S1 and S2 follow)", "S2: 3 (S4 leads)", "votes: 3, 4 wins"],
   ["wrong", "2", "S3: 2", "2 of 3", "33", "two", "两票"],
-  ["wrong", "S4: 3", "4: 3", "3 for S12", "S4 三票", "S4: 3, S2: 0", "(4, 7): 3"],
+  ["wrong", "S4: 3", "4: 3", "2 (S4 leads)", "S4: 3, S2: 3", "S4: 3, S2: 0", "(4, 7): 3"],
   ["unreadable", "two or three", "twenty-three", "十三", "三十", "一半", "no one", "none"],
+  ["unreadable", "S2: 3, leader: 1", "S2: 3: 1号"],
   ["unreadable", "S3", "many", "2 or 3", "1, 2, 3", "0.3"],
 ])("these counts are %s", (verdict, ...texts) => {
   expect(texts.filter((text) => mark(article, 2, `|||||${text}`).at(-1)?.verdict !== verdict)).toEqual([]);
@@ -133,9 +128,44 @@ test.each([
   ["S1: 1", "right"],
   ["S4: 1", "right"],
   ["各一票", "right"],
+  ["每台服务器一票", "right"],
+  ["each server 1 vote", "right"],
+  ["1 (S1, S4)", "right"],
+  ["1 (S1, S3)", "unreadable"],
   ["S3: 1", "wrong"],
 ])("if three servers have one vote each, %s is %s", (text, verdict) => {
   expect(mark(article, 3, `|||||${text}`).at(-1)?.verdict).toBe(verdict);
+});
+
+test("a right value, with any words that name a wrong server, is never right", property, async () => {
+  const vocabulary = "leads|wins|with|for|votes|got|from|not|and|has|so|->|→|=|:|,|(|)|+|当选|投给|获得|票|有|和|，";
+  const words = fc.array(fc.constantFrom(...vocabulary.split("|"), "S2"), { maxLength: 3 });
+  const spellings = "S#|s#|Ｓ#|**S#**|server #|Server#|node #|zk#|sid #|myid=#|服务器#|伺服器 #|节点#|#号";
+  const name = fc.tuple(fc.constantFrom(...spellings.split("|")), fc.constantFrom(1, 3, 4, 5));
+  const remark = fc
+    .tuple(words, name, words)
+    .map(([before, [spelling, sid], after]) => [...before, spelling.replace("#", String(sid)), ...after].join(" "));
+  // The row from the end, the column, and the answer. S2 wins.
+  const gap = fc.constantFrom<[number, number, string]>(
+    [2, 0, "(2, 8)"],
+    [2, 3, "2,8"],
+    [2, 5, "3"],
+    [2, 5, "three votes"],
+    [2, 5, "S2: 3"],
+    [2, 5, "3 (S1, S2, S4)"],
+    [1, 0, "FOLLOWING"],
+    [1, 1, "LEADING"],
+  );
+  const { rows } = buildSheet(runTask(planTask(parseTask(article).description)));
+  await fc.assert(
+    fc.property(gap, remark, fc.boolean(), ([fromEnd, column, answer], text, comesFirst) => {
+      const judge = (written: string) =>
+        markRow(rows.at(-fromEnd) as SheetRow, Array(6).fill(written)).find((one) => one.column === column)?.verdict;
+      expect(judge(answer)).toBe("right");
+      expect(judge(comesFirst ? `${text} ${answer}` : `${answer} ${text}`)).not.toBe("right");
+    }),
+    sampleRuns(5000),
+  );
 });
 
 const leaderFails = "--servers 3 --start 1+2+3 --fail leader";
