@@ -10,6 +10,7 @@ import {
   isGap,
   type SheetRow,
 } from "../../core/views/election-table/blank/sheet.ts";
+import { counterOf, epochOf, hasEpoch } from "../../core/zxid.ts";
 import { listMiscomparedVotes } from "../quiz/miscomparisons.ts";
 import type { Mistake } from "../quiz/questions.ts";
 import {
@@ -39,7 +40,8 @@ interface Cause {
 
 /** The rule that an answer breaks, named like its message. `sid` is the server that the answer names. */
 export type Fault =
-  | { readonly kind: "swapped" | "noServer" | "isDown" | "otherValues" | "fewerVotes"; readonly sid: number }
+  | { readonly kind: "swapped" | "noServer" | "isDown" | "fewerVotes"; readonly sid: number }
+  | { readonly kind: "otherValues"; readonly sid: number; readonly vote: Vote; readonly showsEpoch: boolean }
   | { readonly kind: "notHeard"; readonly sid: number; readonly voter: number }
   | { readonly kind: "loses"; readonly better: Vote; readonly worse: Vote };
 
@@ -65,7 +67,7 @@ function findCause(gap: Gap, written: string, candidates: Candidates | undefined
     const sid = sids.find((one) => !why.tied.includes(one));
     return count === right && sid !== undefined ? { fault: { kind: "fewerVotes", sid } } : {};
   }
-  const answer = readVote(written);
+  const answer = readVoteInRow(written, candidates);
   if (!answer || !candidates) return {};
   const fault = findFaultOfVote(gap, answer, candidates);
   if (why.kind !== "best-vote") return { fault };
@@ -76,7 +78,7 @@ function findCause(gap: Gap, written: string, candidates: Candidates | undefined
 
 export function judge(gap: Gap, written: string, candidates?: Candidates): Mark["verdict"] {
   if (isEmpty(written)) return "empty";
-  if (isRight(gap, written)) return namesOtherServer(gap, written, candidates) ? "unreadable" : "right";
+  if (isRight(gap, written, candidates)) return namesOtherServer(gap, written, candidates) ? "unreadable" : "right";
   const read = { vote: readVote, state: readState, count: readCount }[gap.kind];
   return read(written) === undefined && !saysAbsent(written) ? "unreadable" : "wrong";
 }
@@ -95,8 +97,8 @@ function namesOtherServer({ right, why }: Gap, written: string, candidates: Cand
   return !listNamed(readCount(written)).every((sids) => areCandidates(sids) || areVoters(sids));
 }
 
-function isRight({ right, why }: Gap, written: string): boolean {
-  if (typeof right === "object") return isVote(readVote(written), right);
+function isRight({ right, why }: Gap, written: string, candidates: Candidates | undefined): boolean {
+  if (typeof right === "object") return isVote(readVoteInRow(written, candidates), right);
   if (why.kind === "count") {
     const { count, sids = [] } = readCount(written) ?? {};
     return count === right && sids.every((sid) => why.tied.includes(sid));
@@ -107,6 +109,15 @@ function isRight({ right, why }: Gap, written: string): boolean {
   if (right === "-") return saysAbsent(written) || (answer !== undefined && answer.state !== "LOOKING");
   const leader = why.kind === "outcome" ? why.outcome.leader : undefined;
   return answer?.state === right && (answer.leader ?? leader) === leader;
+}
+
+/** The lessons write epoch 1 and zxid 8 as 1:8. But next to a zxid with a colon, 8 and 1:8 are two different zxids. */
+function readVoteInRow(written: string, candidates: Candidates | undefined): WrittenVote | undefined {
+  const answer = readVote(written);
+  if (!answer || !hasEpoch(answer.zxid) || candidates?.votes.some(({ zxid }) => hasEpoch(zxid))) return answer;
+  const peerEpoch = epochOf(answer.zxid);
+  if ((answer.peerEpoch ?? peerEpoch) !== peerEpoch) return answer;
+  return { ...answer, peerEpoch, zxid: BigInt(counterOf(answer.zxid)) };
 }
 
 function isVote(answer: WrittenVote | undefined, vote: Vote): boolean {
@@ -123,8 +134,9 @@ function findFaultOfVote({ right, why }: Gap, answer: WrittenVote, candidates: C
   // A server that is still LOOKING can hold a vote for one that has stopped since.
   const vote = cast ?? candidates.votes.find(({ leader }) => leader === sid);
   if (!vote && !candidates.running.includes(sid)) return { kind: "isDown", sid };
+  const showsEpoch = answer.peerEpoch !== undefined;
+  if (sid === right.leader && !cast) return { kind: "otherValues", sid, vote: right, showsEpoch };
   if (why.kind !== "best-vote") return undefined;
-  if (sid === right.leader && !cast) return { kind: "otherValues", sid };
   if (vote && isBetterVote(right, vote)) return { kind: "loses", better: right, worse: vote };
   return { kind: "notHeard", sid, voter: why.voter.sid };
 }

@@ -51,7 +51,10 @@ export const messages = {
   swapped: () => "The two numbers are swapped: a vote is (sid, zxid)",
   noServer: (sid: number) => `A vote is (sid, zxid), and there is no S${sid}`,
   isDown: (sid: number) => `S${sid} is not running, so it gets no vote`,
-  otherValues: (sid: number) => `A vote for S${sid} carries the zxid and the epoch of S${sid}, whoever casts it`,
+  otherValues: (sid: number, zxid: string, epoch: number | undefined) => {
+    const andEpoch = epoch === undefined ? "" : `, and its epoch is ${epoch}`;
+    return `A vote for S${sid} carries the zxid and the epoch of S${sid}, whoever casts it. The zxid of S${sid} is ${zxid}${andEpoch}`;
+  },
   fewerVotes: (sid: number) => `S${sid} does not have that many votes`,
   notHeard: (voter: number, sid: number) => `S${sid} cannot lead, or no vote for it reaches S${voter}`,
   mistakes,

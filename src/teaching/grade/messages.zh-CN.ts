@@ -35,7 +35,10 @@ export const messages: GradeMessages = {
   swapped: () => "两个数写反了：选票是 (sid, zxid)",
   noServer: (sid) => `选票是 (sid, zxid)，而集群里没有 S${sid}`,
   isDown: (sid) => `S${sid} 没有运行，不会得票`,
-  otherValues: (sid) => `不论谁投给 S${sid}，选票上都是 S${sid} 的 zxid 和 epoch`,
+  otherValues: (sid, zxid, epoch) => {
+    const andEpoch = epoch === undefined ? "" : `，epoch 是 ${epoch}`;
+    return `不论谁投给 S${sid}，选票上都是 S${sid} 的 zxid 和 epoch。S${sid} 的 zxid 是 ${zxid}${andEpoch}`;
+  },
   fewerVotes: (sid) => `S${sid} 没有这么多票`,
   notHeard: (voter, sid) => `S${sid} 没有当选资格，或者投给它的选票到不了 S${voter}`,
   mistakes,

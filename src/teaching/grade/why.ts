@@ -5,6 +5,7 @@ import type { Outcome, Voter } from "../../core/views/election-table/blank/rules
 import type { Gap } from "../../core/views/election-table/blank/sheet.ts";
 import type { SheetWording } from "../../core/views/election-table/blank/words.ts";
 import { formatComparison } from "../../core/views/notation.ts";
+import { shortZxid } from "../../core/zxid.ts";
 import { pickBestVote } from "../quiz/miscomparisons.ts";
 import type { Fault, Mark } from "./mark.ts";
 import type { GradeMessages } from "./messages.en.ts";
@@ -31,7 +32,9 @@ function explainFault(fault: Fault, wording: GradeWording): string {
   const { grade } = wording;
   if (fault.kind === "loses") return grade.beats(compareVotes(fault.better, fault.worse, wording));
   if (fault.kind === "notHeard") return grade.notHeard(fault.voter, fault.sid);
-  return grade[fault.kind](fault.sid);
+  if (fault.kind !== "otherValues") return grade[fault.kind](fault.sid);
+  const { sid, vote, showsEpoch } = fault;
+  return grade.otherValues(sid, shortZxid(vote.zxid), showsEpoch ? vote.peerEpoch : undefined);
 }
 
 function explainGap({ why, right }: Gap, wording: GradeWording): string {

@@ -34,6 +34,8 @@ test.each([
     "**(2, 8)**",
     "(_2, 8_)",
     "(2, 0:8)",
+    "(2, 1:8)",
+    "(2, 0x100000008)",
     "(2,8,e1)",
     "(sid=2, zxid=8)",
     "myid: 2, zxid: 8",
@@ -49,7 +51,9 @@ test.each([
     "wrong",
     "(8, 2)",
     "(2, 7)",
-    "(2, 1:8)",
+    "(2, 2:8)",
+    "(2, 1:7)",
+    "(2, 1:8, e2)",
     "(2, 80)",
     "(2, 8, e2)",
     "(zxid=2, sid=8)",
@@ -168,6 +172,14 @@ test("a right value, with any words that name a wrong server, is never right", p
   );
 });
 
+test.each([
+  ["--zxid 9,7,8 --epoch 1,2,1", "1,1:9|2,2:7|3,2:8", "right right wrong"],
+  // S3 wins because its zxid is 1:8, and that of the others is not.
+  ["--zxid 8,8,1:8 --epoch 1 --start 1+2+3", "1,1:8|2,8|3,1:8", "wrong right right"],
+])("for %s, the first votes %s are %s", (task, written, verdicts) => {
+  expect(mark(task, 3, written).map(({ verdict }) => verdict)).toEqual([...verdicts.split(" "), "empty"]);
+});
+
 const leaderFails = "--servers 3 --start 1+2+3 --fail leader";
 
 test.each([
@@ -200,6 +212,7 @@ const twoOfFive = "--zxid 8,7,7,7,7 --start 1+2";
 const noQuorum = (total: number) =>
   `No server gets a quorum, so nobody leads. A quorum is 3 of ${total} votes, and stopped servers count towards the total.`;
 const best = "Each server takes the best vote that reaches it.";
+const valuesOfS2 = "A vote for S2 carries the zxid and the epoch of S2, whoever casts it. The zxid of S2 is";
 const { mistakes } = grade;
 const [lead, follow, look] = ["LEADING", "FOLLOWING", "LOOKING"];
 
@@ -216,7 +229,11 @@ test.each([
   [article, 2, "4,7", `${best} S2 beats S4: higher zxid (8 > 7).`, "largest-sid"],
   [article, 2, "|||1,8", `${best} S2 beats S1: same zxid, higher server id (2 > 1).`, "zxid-alone"],
   [article, 2, "|||4,8", `${best} S2 beats S4: higher zxid (8 > 7).`, undefined],
-  [article, 2, "|||2,7", "A vote for S2 carries the zxid and the epoch of S2, whoever casts it.", undefined],
+  [article, 2, "|||2,7", `${valuesOfS2} 8.`, undefined],
+  [article, 3, "|2,7", `${valuesOfS2} 8.`, undefined],
+  [article, 2, "|||2,2:8", `${valuesOfS2} 8, and its epoch is 1.`, undefined],
+  ["--zxid 1:7,1:9,1:8 --start 1+2+3", 2, "2,9", `${valuesOfS2} 1:9.`, undefined],
+  [article, 2, "4,1:7", `${best} S2 beats S4: higher zxid (8 > 7).`, "largest-sid"],
   [article, 2, "3,8", `${best} S3 is not running, so it gets no vote.`, undefined],
   [article, 2, "7,4", `${best} A vote is (sid, zxid), and there is no S7.`, undefined],
   [article, 2, "8,2", "The two numbers are swapped: a vote is (sid, zxid).", undefined],
