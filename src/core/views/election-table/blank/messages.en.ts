@@ -10,6 +10,7 @@ const verbs: Readonly<Record<string, readonly [one: string, many: string]>> = {
 
 export const messages = {
   task: "Fill in each vote as (sid, zxid), and then each server's state",
+  onlyAnswer: "Write only the answer in each gap.",
   rounds: "Round 1 has the votes before the servers exchange them, and round 2 afterwards.",
   counts: 'Under "votes", write the highest number of votes for one server.',
   states: "A state is LEADING, FOLLOWING, or LOOKING (the server finds no leader with a quorum).",

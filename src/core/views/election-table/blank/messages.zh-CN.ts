@@ -5,6 +5,7 @@ const verbs: Readonly<Record<string, string>> = { fail: "宕机", pause: "暂停
 
 export const messages: BlankMessages = {
   task: "先按 (sid, zxid) 填写每张选票，再填写每台服务器的状态",
+  onlyAnswer: "每个空只填答案。",
   rounds: "第 1 轮填互相比较之前的选票，第 2 轮填比较之后的选票。",
   counts: "“得票”一栏填得票最多的服务器有几票。",
   states: "状态填 LEADING、FOLLOWING 或 LOOKING（找不到有过半支持的 Leader）。",

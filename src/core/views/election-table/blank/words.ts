@@ -75,7 +75,7 @@ export function formatCell(cell: Cell, wording: SheetWording): string {
 export function describeSheet({ columns, rows }: Sheet, view: ZooKeeperView, wording: SheetWording): string[] {
   const { messages, blank } = wording;
   const cells = rows.flatMap((row) => row.cells);
-  const howTo: string[] = [];
+  const howTo = [blank.onlyAnswer];
   if (rows.some(({ label }) => label.kind === "round")) howTo.push(blank.rounds);
   if (columns.includes("votes")) howTo.push(blank.counts);
   howTo.push(blank.states);

@@ -66,7 +66,7 @@ async function printLines(flags: string): Promise<string[]> {
 }
 
 test("each gap shows its kind, and a step's row has no cells", async () => {
-  expect((await printLines("five-server-restart")).slice(5)).toEqual([
+  expect((await printLines("five-server-restart")).slice(6)).toEqual([
     "S1 S2 S3 S4 S5 votes",
     "at first FOLLOWING FOLLOWING LEADING FOLLOWING FOLLOWING",
     "zxid 8 8 8 7 7",
@@ -87,6 +87,14 @@ test("before a later election, every server's zxid is given, and the leader's 1:
     "6. the leader fails",
     "zxid 0 0 0 1:0 1:0",
   ]);
+});
+
+test.each([
+  ["en", "Write only the answer in each gap."],
+  ["zh-CN", "每个空只填答案。"],
+  ["zh-TW", "每個空只填答案。"],
+])("a sheet in %s asks for nothing but the answers", async (language, sentence) => {
+  expect((await printLines(`--servers 3 --lang ${language}`)).join(" ")).toContain(sentence);
 });
 
 test("a sheet names the states, and says what a later step begins with", async () => {
