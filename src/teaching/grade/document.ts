@@ -28,6 +28,11 @@ export interface GradedAnswer {
   readonly right: number;
   /** The number of gaps. For a program, the running servers, and any other server that votes or decides. */
   readonly of: number;
+  /**
+   * "right" if every state in a sheet's rows of results is right, or if all servers of a program decide as they should:
+   * each running server for the best one, or none without a quorum. Mistakes in the votes do not count.
+   */
+  readonly result: "right" | "wrong";
   /** In reading order. An empty gap is a mistake too. */
   readonly mistakes: readonly GradedMistake[];
 }

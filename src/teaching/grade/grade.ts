@@ -97,7 +97,7 @@ export function formatGrades(
   }
   if (format === "csv") {
     const rows = [
-      ["file", "right", "of", "task", "line", "why", "unreadable"],
+      ["file", "right", "of", "task", "line", "why", "unreadable", "result"],
       ...results.map((one) => toCsvRow(one, describe)),
     ];
     return rows.map((row) => `${formatCsvLine(row.map(escapeControlCharacters))}\r\n`).join("");
@@ -110,11 +110,11 @@ export function formatGrades(
 function toCsvRow(result: GradedFile, describe: DescribeError): string[] {
   if ("error" in result) {
     const { file, line = "", why } = describeRefusal(result.file, result.error, describe);
-    return [file, "", "", "", String(line), why, ""];
+    return [file, "", "", "", String(line), why, "", ""];
   }
-  const { right, of, task, mistakes } = result.answer;
+  const { right, of, task, mistakes, result: outcome } = result.answer;
   const [{ line = "", why = "" } = {}] = mistakes;
-  return [result.file, String(right), String(of), task, String(line), why, String(result.unreadable ?? 0)];
+  return [result.file, String(right), String(of), task, String(line), why, String(result.unreadable ?? 0), outcome];
 }
 
 function formatText(

@@ -57,7 +57,9 @@ export function gradeProgram(head: Line, lines: readonly Line[], wording: GradeW
   const task = formatTask(new TraceView<TraceEvent>({ header, events: [], result: undefined })) ?? "";
   const counted = new Set(sidsOf([...running, ...acts]));
   const faulty = new Set(sidsOf(faults));
-  const answer = { kind: "program", task, right: counted.size - faulty.size, of: counted.size, mistakes } as const;
+  const right = counted.size - faulty.size;
+  const result = referee.isRightResult(acts.filter(({ type }) => type === "decide")) ? "right" : "wrong";
+  const answer = { kind: "program", task, right, of: counted.size, result, mistakes } as const;
   const [first] = broken;
   if (!first) return { answer };
   const shown = escapeControlCharacters(maskSecrets(first.text.trim()));
@@ -160,12 +162,21 @@ class Referee {
     return vote === held ? undefined : grade.notHeldVote(sid, leader, held.leader);
   }
 
+  isRightResult(decisions: readonly Act[]): boolean {
+    const deciders = new Set(sidsOf(decisions));
+    const isUnanimous = decisions.every(({ leader }) => leader === this.#best.leader);
+    return isUnanimous && deciders.symmetricDifference(new Set(this.#listDueToDecide())).size === 0;
+  }
+
+  #listDueToDecide(): number[] {
+    const running = [...this.#candidates.keys()];
+    return isQuorum(supportOf(this.#cluster, running)) ? running : [];
+  }
+
   listMissing(): { sid: number; why: string }[] {
     const { grade } = this.#wording;
     const running = [...this.#candidates.keys()];
-    const undecided = isQuorum(supportOf(this.#cluster, running))
-      ? running.filter((sid) => !this.#decided.has(sid))
-      : [];
+    const undecided = this.#listDueToDecide().filter((sid) => !this.#decided.has(sid));
     return [
       ...running.filter((sid) => !this.#held.has(sid)).map((sid) => ({ sid, why: grade.hasNotVoted(sid) })),
       ...undecided.map((sid) => ({ sid, why: grade.neverDecides(sid, running) })),

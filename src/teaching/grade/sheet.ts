@@ -71,6 +71,7 @@ export function gradeSheet(
     task: task.text,
     right: marks.length - wrong.length,
     of: marks.length,
+    result: wrong.some(({ gap }) => gap.kind === "state") ? "wrong" : "right",
     mistakes,
   } as const;
   const unreadable = wrong.filter(({ verdict }) => verdict === "unreadable").length;

@@ -95,11 +95,11 @@ test("a class gets one line for each file, also for one that cannot be graded", 
   const task = `"'--zxid 8,8,8,7,7 --epoch 1 --leader 3 --fail 3,5"`;
   expect(code).toBe(2);
   expect(out.split("\r\n")).toEqual([
-    "file,right,of,task,line,why,unreadable",
-    `class/a.md,11,11,${task},,,0`,
+    "file,right,of,task,line,why,unreadable,result",
+    `class/a.md,11,11,${task},,,0,right`,
     expect.stringMatching(/^class\/b\.md,,,,,"this is neither a sheet/),
     expect.stringContaining(`class/c.md,10,11,${task},11,"You wrote ""(4, 7)"". The answer is (2, 8). Each server`),
-    "x*.md,,,,,no such file or directory,",
+    "x*.md,,,,,no such file or directory,,",
     "",
   ]);
   expect(err).toMatch(/^zk-elect: class\/b\.md: .*\nzk-elect: x\*\.md: .*\n$/);
@@ -120,9 +120,20 @@ test("an empty folder is refused", async () => {
   });
 });
 
-test("the last column of the CSV counts only the answers that could not be read", async () => {
+test("the column unreadable counts only the answers that could not be read", async () => {
   const stdin = await fillIn(withMistake.with(0, "no idea").with(1, "").with(3, "many"));
-  expect((await run(["grade", "-f", "csv"], { stdin })).out).toMatch(/\n'?-,7,11,.*,2\r\n$/);
+  expect((await run(["grade", "-f", "csv"], { stdin })).out).toMatch(/\n'?-,7,11,.*,2,right\r\n$/);
+});
+
+test.each([
+  ["a wrong leader", "1,8|2,8|4,7|1|4,7|4,7|4,7|3|FOLLOWING|FOLLOWING|LEADING", 6, "wrong"],
+  ["the right leader and swapped pairs", "8,1|8,2|7,4|1|8,2|8,2|8,2|3|FOLLOWING|LEADING|FOLLOWING", 5, "right"],
+  ["an empty state", rightAnswers.with(10, "").join("|"), 10, "wrong"],
+  ["an unreadable state", rightAnswers.with(9, "L").join("|"), 10, "wrong"],
+])("a sheet with %s has its result next to its score", async (_, answers, right, result) => {
+  const stdin = await fillIn(answers.split("|"));
+  expect((await run(["grade", "-f", "csv"], { stdin })).out).toMatch(new RegExp(`-,${right},11,.*,${result}\r\n$`));
+  expect((await grade({ "a.md": stdin })).answers).toMatchObject([{ right, result }]);
 });
 
 test("a word processor's file gets the advice that keeps its table", async () => {

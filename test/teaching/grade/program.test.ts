@@ -77,6 +77,19 @@ test.each([
   expect(await grade(await output(article, script))).toMatchObject({ code: 1, right, of });
 });
 
+test.each([
+  ["all decide for the best", article, `${own} 1>2 4>2 1=2 2=2 4=2`, "right"],
+  ["only a vote breaks a law", article, `${own} 1>4 1>2 4>2 1=2 2=2 4=2`, "right"],
+  ["nobody decides without a quorum", twoOfFour, "1>1 2>2 2>1", "right"],
+  ["all decide for another server", article, `${own} 1>4 2>4 1=4 2=4 4=4`, "wrong"],
+  ["one server never decides", article, `${own} 1>2 4>2 1=2 2=2`, "wrong"],
+  ["one server decides for two servers", article, `${own} 4=4 1>2 4>2 1=2 2=2 4=2`, "wrong"],
+  ["a stopped server decides too", article, `${own} 1>2 4>2 1=2 2=2 4=2 3=2`, "wrong"],
+  ["all decide without a quorum", twoOfFour, "1>1 2>2 2>1 1=1 2=1", "wrong"],
+])("the result tells whether the decisions are right if %s", async (_, task, script, result) => {
+  expect(await grade(await output(task, script))).toMatchObject({ result });
+});
+
 test("repeating a line never raises the score", property, async () => {
   const sid = fc.integer({ min: 1, max: 5 });
   const act = fc.tuple(sid, fc.constantFrom(">", "="), sid).map((parts) => parts.join(""));

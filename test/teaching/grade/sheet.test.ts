@@ -277,6 +277,14 @@ test.each([
   expect([code, err]).toEqual([2, expect.stringContaining('-:10: cannot tell which answer in the row "round 1"')]);
 });
 
+test("a wrong state in an earlier step makes the result wrong", async () => {
+  const sheet = await simulate("--servers 3 --start 1+2+3 --fail leader --blank");
+  const answers = ((await grade(sheet)).mistakes ?? []).map(({ expected }) => expected ?? "");
+  expect(await grade(fill(sheet, answers))).toMatchObject({ code: 0, result: "right" });
+  const spoiled = answers.with(answers.indexOf("LEADING"), "LOOKING");
+  expect(await grade(fill(sheet, spoiled))).toMatchObject({ code: 1, result: "wrong" });
+});
+
 test("a sheet of one step is graded against that step", async () => {
   const sheet = await simulate("--servers 3 --fail leader --restart leader --step 2 --blank");
   const answers = "1,0|2,0|1|2,0|2,0|2|follower|leader".split("|");
