@@ -1,5 +1,6 @@
 import * as fs from "node:fs";
 import * as path from "node:path";
+import { toSystemPath } from "../../core/text/byte-names.ts";
 
 /** Large, because the file type is detected from it. */
 const firstChunkBytes = 1 << 20;
@@ -16,9 +17,10 @@ let chunksRead = 0;
  * A regular file is read synchronously, for speed. A pipe is read asynchronously, because it can block for a long time.
  */
 export async function* readFileBytes(file: string): AsyncGenerator<Uint8Array> {
-  const found = fs.statSync(file);
-  const handle = found.isFile() ? undefined : await fs.promises.open(file);
-  const fd = handle?.fd ?? fs.openSync(file, "r");
+  const systemPath = toSystemPath(file);
+  const found = fs.statSync(systemPath);
+  const handle = found.isFile() ? undefined : await fs.promises.open(systemPath);
+  const fd = handle?.fd ?? fs.openSync(systemPath, "r");
   try {
     let left = handle ? Number.POSITIVE_INFINITY : found.size;
     const buffer = Buffer.allocUnsafe(Math.min(firstChunkBytes, Math.max(left, 1)));
@@ -54,7 +56,7 @@ export class RenameTracker {
 
 function inodeOf(file: string): bigint | undefined {
   try {
-    return fs.statSync(file, { bigint: true }).ino;
+    return fs.statSync(toSystemPath(file), { bigint: true }).ino;
   } catch {
     return undefined; // The error is reported when the file is read.
   }
@@ -75,7 +77,7 @@ const rangeChunkBytes = 1 << 17;
 /** Yields the bytes from offset `from` up to, but not including, `to`. Each chunk overwrites the previous one. */
 export async function* readFileRange(file: string, from: number, to: number): AsyncGenerator<Uint8Array> {
   if (to <= from) return;
-  await using opened = await fs.promises.open(file);
+  await using opened = await fs.promises.open(toSystemPath(file));
   const buffer = Buffer.allocUnsafe(Math.min(rangeChunkBytes, to - from));
   for (let at = from; at < to;) {
     const { bytesRead } = await opened.read(buffer, 0, Math.min(buffer.length, to - at), at);
