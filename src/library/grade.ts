@@ -20,5 +20,6 @@ export async function grade(files: Files, options: Pick<TextOptions, "language">
   const { joinChunks } = await import("../real-ensembles/files/file-system.ts");
   const { buildGradeDocument, gradeFiles } = await import("../teaching/grade/grade.ts");
   const read = (file: string) => joinChunks(decodeStream(openFile(file, files, () => {}).chunks));
-  return buildGradeDocument(await gradeFiles(names, read, language), language, (fault) => formatErrorCode(fault));
+  const results = await gradeFiles(new Map(names.map((file) => [file, () => read(file)])), language);
+  return buildGradeDocument(results, language, (fault) => formatErrorCode(fault));
 }

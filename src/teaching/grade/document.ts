@@ -19,7 +19,7 @@ export interface RefusedFile {
 
 /** A filled-in sheet, or the output of a program. */
 export interface GradedAnswer {
-  /** As it was given, or `-` for standard input. */
+  /** As it was given, or `-` for standard input. A name that is not UTF-8 is decoded, and gets a number if it repeats. */
   readonly file: string;
   readonly kind: "sheet" | "program";
   /** The election that the file was graded against: flags of `simulate`, or a scenario as JSON. */

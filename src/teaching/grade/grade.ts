@@ -27,17 +27,15 @@ function gradeWordingOf(language: Language): GradeWording {
 
 export type GradedFile = { readonly file: string } & (Graded | { readonly error: InputError });
 
+type ReadText = () => Promise<string>;
+
 /** A file that cannot be read or graded gets its error, and does not stop the others. */
-export async function gradeFiles(
-  files: readonly string[],
-  read: (file: string) => Promise<string>,
-  language: Language,
-): Promise<GradedFile[]> {
+export async function gradeFiles(files: ReadonlyMap<string, ReadText>, language: Language): Promise<GradedFile[]> {
   const wording = gradeWordingOf(language);
   const results: GradedFile[] = [];
-  for (const file of files) {
+  for (const [file, read] of files) {
     try {
-      results.push({ file, ...gradeText(await read(file), wording) });
+      results.push({ file, ...gradeText(await read(), wording) });
     } catch (error) {
       const faults = keepInputError(error).faults.map((one) => ({ ...one, file, fault: adviseCsv(one.fault) }));
       results.push({ file, error: new InputError(faults) });

@@ -1,9 +1,12 @@
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { execFileSync } from "node:child_process";
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
+import * as fc from "fast-check";
 import { expect, onTestFinished, test } from "vitest";
 import { grade } from "../../../src/index.ts";
-import { sampleEach } from "../../support/tiers.ts";
+import { property } from "../../support/property-runs.ts";
+import { sampleEach, sampleRuns } from "../../support/tiers.ts";
 import { fill, rightAnswers, simulate } from "../../teaching/grade/sheets.ts";
 import { run, runIn } from "../fake-io.ts";
 
@@ -111,6 +114,87 @@ test("a folder stands for its files, also in subfolders, but not for hidden ones
   writeFileSync(join(folder, "class/b/sheet.md"), await fillIn(withMistake));
   const { code, out } = await runIn(folder, ["grade", "class/", "-f", "csv"]);
   expect([code, out.match(/^class[^"]*/gm)]).toEqual([1, ["class/a.md,11,11,", "class/b/sheet.md,10,11,"]]);
+});
+
+/** `name` has one character for each byte. */
+const pathOf = (folder: string, name: string) =>
+  Buffer.concat([Buffer.from(`${folder}/`), Buffer.from(name, "latin1")]);
+const inGbk = (name: string) => Buffer.from(encode(name, "gbk")).toString("latin1");
+const listScores = (csv: string) => csv.match(/^.*?,\d+(?=,11,)/gm);
+
+test.each([
+  ["its parent", () => ["class"]],
+  ["a pattern", () => ["class/*/*.md"]],
+  ["the shell's name for the folder", (asArgument: (name: string) => string) => [asArgument("class/三班/")]],
+  [
+    "the shell's names for the files",
+    (asArgument: (name: string) => string) =>
+      ["李明", "王芳", "张伟"].map((name) => asArgument(`class/三班/${name}.md`)),
+  ],
+])("names in GBK are marked and shown in Chinese, if given by %s", async (_, listArguments) => {
+  const folder = createFolder({});
+  mkdirSync(pathOf(folder, inGbk("class/三班")));
+  const answers = { 李明: rightAnswers, 王芳: withMistake, 张伟: [] };
+  for (const [name, written] of Object.entries(answers)) {
+    writeFileSync(pathOf(folder, inGbk(`class/三班/${name}.md`)), await fillIn(written));
+  }
+  const names = listArguments((name) => Buffer.from(encode(name, "gbk")).toString());
+  const { code, out } = await runIn(folder, ["grade", ...names, "-f", "csv"]);
+  expect([code, listScores(out)]).toEqual([
+    1,
+    ["class/三班/李明.md,11", "class/三班/王芳.md,10", "class/三班/张伟.md,0"],
+  ]);
+});
+
+test("if a name in GBK reads like one in UTF-8, it gets a number", async () => {
+  const folder = createFolder({ "class/李明的作业.md": await fillIn(rightAnswers) });
+  writeFileSync(pathOf(folder, inGbk("class/李明的作业.md")), await fillIn(withMistake));
+  const { out } = await runIn(folder, ["grade", "class", "-f", "csv"]);
+  expect(listScores(out)).toEqual(["class/李明的作业.md,11", "class/李明的作业.md (2),10"]);
+});
+
+test("files with any bytes in their names each get a mark under a name of their own", property, async () => {
+  const sheet = await fillIn(rightAnswers);
+  const piece = fc.constantFrom(..."\xc0|\xee|\xff|\x80|\xe6\x9d\x8e|\xef\xbf\xbd|\n|\\u000a|;=|;'=| (2)".split("|"));
+  const name = fc.array(piece, { minLength: 1, maxLength: 2 }).map((pieces) => pieces.join(""));
+  await fc.assert(
+    fc.property(fc.uniqueArray(name, { minLength: 8, maxLength: 30, size: "max" }), async (names) => {
+      const folder = createFolder({});
+      for (const one of names) writeFileSync(pathOf(folder, `class/${one}`), sheet);
+      const { code, out } = await runIn(folder, ["grade", "class", "-f", "csv"]);
+      expect([code, new Set(listScores(out)).size]).toEqual([0, names.length]);
+    }),
+    sampleRuns(20),
+  );
+});
+
+test("whatever cannot be read in a folder gets a row with the reason", async () => {
+  const folder = createFolder({ "class/a.md": await fillIn(rightAnswers) });
+  mkdirSync(join(folder, "elsewhere"));
+  const links = { "b.md": "nowhere", "c.md": "c.md", d: "..", linked: "../elsewhere" };
+  for (const [name, target] of Object.entries(links)) symlinkSync(target, join(folder, "class", name));
+  execFileSync("mkfifo", [join(folder, "class/e.md")]);
+  const { code, out } = await runIn(folder, ["grade", "class", "-f", "csv"]);
+  expect([code, ...out.split("\r\n").slice(1, -1)]).toEqual([
+    2,
+    expect.stringMatching(/^class\/a\.md,11,11,/),
+    'class/b.md,,,,,"this is a link, and its target is missing",,',
+    "class/c.md,,,,,too many symbolic links,,",
+    "class/e.md,,,,,this input is not a text file,,",
+    "class/d,,,,,this is a link to a folder that contains it,,",
+  ]);
+});
+
+test.each([
+  [["class"], "class/b"],
+  [["class/*/*.md", "class/a.md"], "class/b"],
+  [["class/b", "class/a.md"], "class/b"],
+])("for %j, the forbidden folder %s gets a row, and hides no other", async (names, forbidden) => {
+  const folder = createFolder({ "class/a.md": await fillIn(rightAnswers) });
+  mkdirSync(join(folder, forbidden));
+  const { code, out } = await runIn(folder, ["grade", ...names, "-f", "csv"], "", [forbidden]);
+  expect([code, listScores(out)]).toEqual([2, ["class/a.md,11"]]);
+  expect(out).toContain("\nclass/b,,,,,permission denied,,\r\n");
 });
 
 test("an empty folder is refused", async () => {
