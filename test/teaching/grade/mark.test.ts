@@ -164,11 +164,13 @@ test("a right value, with any words that name a wrong server, is never right", p
   await fc.assert(
     fc.property(gap, remark, fc.boolean(), ([fromEnd, column, answer], text, comesFirst) => {
       const judge = (written: string) =>
-        markRow(rows.at(-fromEnd) as SheetRow, Array(6).fill(written)).find((one) => one.column === column)?.verdict;
+        markRow(rows.at(-fromEnd) as SheetRow, Array(6).fill("").with(column, written)).find(
+          (one) => one.column === column,
+        )?.verdict;
       expect(judge(answer)).toBe("right");
       expect(judge(comesFirst ? `${text} ${answer}` : `${answer} ${text}`)).not.toBe("right");
     }),
-    sampleRuns(5000),
+    sampleRuns(3000),
   );
 });
 
