@@ -7,6 +7,7 @@ import { tmpdir } from "node:os";
 import { delimiter, dirname, join } from "node:path";
 import { fileURLToPath } from "node:url";
 import { isMainThread, Worker, workerData } from "node:worker_threads";
+import { checkClassSheets } from "./class-sheets.mjs";
 import { checkReadmesInPowerShell, findPowerShell } from "./powershell.mjs";
 
 const root = fileURLToPath(new URL("../../..", import.meta.url));
@@ -72,6 +73,7 @@ function checkReadmeInstalls(name, env) {
   const pwsh = findPowerShell(join(temporary, "powershell"));
   if (pwsh) checkReadmesInPowerShell({ pwsh, root, clone, npmFolder: join(temporary, name), env });
   else process.stdout.write("skipped: the README's commands in PowerShell need pwsh or micromamba\n");
+  checkClassSheets({ pwsh, root, folder: join(temporary, name, "class") });
 
   const [globalInstall] = /^npm install --global .*/m.exec(read("README.md"));
   run(globalInstall, clone, env);

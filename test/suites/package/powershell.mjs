@@ -4,6 +4,12 @@ import { spawnSync } from "node:child_process";
 import { cpSync, readFileSync, writeFileSync } from "node:fs";
 import { delimiter, join } from "node:path";
 
+export const powerShellEnv = {
+  DOTNET_SYSTEM_GLOBALIZATION_INVARIANT: "1",
+  POWERSHELL_TELEMETRY_OPTOUT: "1",
+  POWERSHELL_UPDATECHECK: "Off",
+};
+
 /** Returns the path of pwsh, or undefined if it is missing and cannot be installed into `folder`. */
 export function findPowerShell(folder) {
   if (spawnSync("pwsh", ["-Version"]).status === 0) return "pwsh";
@@ -38,9 +44,7 @@ export function checkReadmesInPowerShell({ pwsh, root, clone, npmFolder, env }) 
     env: {
       ...env,
       PATH: `${npmFolder}${delimiter}${env.PATH}`,
-      DOTNET_SYSTEM_GLOBALIZATION_INVARIANT: "1",
-      POWERSHELL_TELEMETRY_OPTOUT: "1",
-      POWERSHELL_UPDATECHECK: "Off",
+      ...powerShellEnv,
     },
   };
   const runInPowerShell = (command) => {
