@@ -18,8 +18,12 @@ export const votePattern = new RegExp(
 );
 const singleVote = new RegExp(`^${votePattern.source}$`, "iu");
 
-/** Names the numbers of a vote: `(EPOCH, ZXID, SID)`. */
-export const headingPattern = /[(<⟨[]([^()<>⟨⟩[\]\d]+(?:[,、][^()<>⟨⟩[\]\d]+){1,2})[)>⟩\]]/gu;
+const inHeading = String.raw`[^()<>⟨⟩[\]\d]`;
+/** Names the numbers of a vote: `(EPOCH, ZXID, SID)`. A lookahead finds the comma, so that only one comma is tried. */
+export const headingPattern = new RegExp(
+  String.raw`[(<⟨[](?=${inHeading}+[,、]${inHeading})(${inHeading}+)[)>⟩\]]`,
+  "gu",
+);
 
 export function parseVoteTuple(text: string): readonly string[] | undefined {
   return singleVote.exec(text.normalize("NFKC").trim())?.[1]?.split(/\s*[,、]\s*/);
