@@ -27,6 +27,12 @@ function windowsQuote(text: string): string {
   return /["$`%\p{C}\p{Zl}\p{Zp}]|\\$/u.test(text) ? shellQuote(text) : `"${text}"`;
 }
 
+/** For a message that does not know the user's shell. Inside double quotes, bash still expands `!` and `\`. */
+export function quoteForAnyShell(text: string): string {
+  if (/^[\p{L}_][\p{L}\d_]*$/u.test(text)) return text;
+  return /[!\\]/.test(text) ? shellQuote(text) : windowsQuote(text);
+}
+
 /** `input` is the scenario, as arguments or as text for standard input. */
 export function formatWhatIfCommand(input: readonly string[] | string, changes: string, program = "zk-elect"): string {
   const piped = typeof input === "string";

@@ -89,6 +89,7 @@ const values: Record<string, string> = {
   "--observers": "2",
   "--leader": "1",
   "--down": "2",
+  "--ignore-column": "notes",
   "--start": "2,1",
   "--fail": "3",
   "--stop": "3",

@@ -7,6 +7,7 @@
  *   power: on, on, off                 refused, unless another cell says that the third server is down
  */
 
+import type { NoteColumn } from "../../errors/error-catalog.ts";
 import type { ErrorCode } from "../../errors/error-codes.ts";
 import { quote } from "../../errors/quote-value.ts";
 import { groupBy } from "../../lists.ts";
@@ -47,6 +48,8 @@ export interface OtherColumn {
   readonly values?: readonly string[];
   /** Validation reports the unknown words in the main column of states. */
   readonly isField?: true;
+  /** A refusal may offer `--ignore-column`, because the column holds no field such as the zxid. */
+  readonly canBeIgnored?: boolean;
 }
 
 export function classifyColumn(heading: string, cells: readonly string[]): OtherColumn["kind"] {
@@ -142,7 +145,10 @@ function findContradiction(row: number, columns: readonly ReadColumn[]): Refusal
   for (const column of columns) {
     const status = statusIn(column);
     const other = !statusesAgree(merged, status) && columns.find((one) => !statusesAgree(statusIn(one), status));
-    if (other) return { column, row, fault: ["againstOtherCell", quote(other.heading)] };
+    if (other) {
+      const ignorable = [column, other].find(({ canBeIgnored }) => canBeIgnored);
+      return { column, row, fault: ["againstOtherCell", quote(other.heading), ignorable?.heading] };
+    }
     merged = mergeStatus(merged, status);
   }
   return undefined;
@@ -153,7 +159,7 @@ function findWinner(row: number, columns: readonly ReadColumn[]): Refusal | unde
   const claims = columns.filter(({ readings }) => readings[row]?.status?.role === "leader");
   const [column] = claims;
   const areBare = claims.every(({ kind, readings }) => kind === "notes" && !readings[row]?.status?.isDown);
-  return column && areBare ? { column, row, fault: ["maybeWinner"] } : undefined;
+  return column && areBare ? { column, row, fault: ["maybeWinner", describeNoteColumn(column, row)] } : undefined;
 }
 
 /** Blames the rarest text that is neither read nor harmless: of `123, 456, -`, the last. */
@@ -165,7 +171,7 @@ function findHarm(column: ReadColumn, servers: readonly ParsedServer[]): Refusal
 
   const harmful = cells.filter(({ unread, server }) => !isHarmless(unread, column, server));
   const [rarest] = groupBy(harmful.toReversed(), ({ unread }) => unread).sort((a, b) => a.length - b.length);
-  return rarest && { column, row: rarest[0].row, fault: describeHarm(column, rarest[0].unread) };
+  return rarest && { column, row: rarest[0].row, fault: describeHarm(column, rarest[0].unread, rarest[0].row) };
 }
 
 function areAlike({ heading, kind }: OtherColumn, texts: readonly string[], servers: readonly ParsedServer[]): boolean {
@@ -192,11 +198,17 @@ function isHarmless(text: string, { heading, kind }: OtherColumn, server: Report
 }
 
 /** A cell of notes or of an unknown column is never quoted, because it may be a password. */
-function describeHarm({ heading, kind }: OtherColumn, text: string): ErrorCode {
-  if (isStartOrderName(heading)) return ["unclearAnswer", quote(text), ["1", "2", "3"]];
-  if (kind === "answers") return ["unclearAnswer", quote(text.trim()), ["yes", "no"]];
-  if (kind === "states") return ["unclearAnswer", quote(text.trim()), statusWords];
-  return kind === "unknown" ? ["unclearColumn"] : ["unclearNote"];
+function describeHarm(column: ReadColumn, text: string, row: number): ErrorCode {
+  const { heading, kind } = column;
+  if (isStartOrderName(heading)) return ["unclearAnswer", quote(text), ["1", "2", "3"], heading];
+  if (kind === "answers") return ["unclearAnswer", quote(text.trim()), ["yes", "no"], heading];
+  if (kind === "states") return ["unclearAnswer", quote(text.trim()), statusWords, heading];
+  return kind === "unknown" ? ["unclearColumn", heading] : ["unclearNote", describeNoteColumn(column, row)];
+}
+
+function describeNoteColumn({ heading, readings, canBeIgnored }: ReadColumn, row: number): NoteColumn | undefined {
+  const hasStates = readings.some(({ status }, other) => other !== row && status && !isUsualStatus(status));
+  return canBeIgnored ? { heading, hasStates } : undefined;
 }
 
 function listUnread({ heading, cells, kind, readings }: ReadColumn, servers: readonly ParsedServer[]): UnreadText[] {

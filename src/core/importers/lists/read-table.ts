@@ -1,4 +1,6 @@
-import type { LocatedError } from "../../errors/input-error.ts";
+import { InputError, type LocatedError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
+import type { Row } from "../../formats/tables.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
 import { splitOffRemarks } from "./cell-remarks.ts";
@@ -6,7 +8,7 @@ import { findTable } from "./find-table.ts";
 import { nameColumns } from "./name-columns.ts";
 import { buildServers } from "./rows-to-servers.ts";
 import { expandSidRanges, keepServerRows } from "./server-rows.ts";
-import { findSidColumn, type ReportCell, type Table } from "./table.ts";
+import { cellText, findSidColumn, type ReportCell, type Table } from "./table.ts";
 
 /**
  * Reads a table in three stages: find the grid, name the columns, and build the servers. Returns undefined if
@@ -16,9 +18,21 @@ import { findSidColumn, type ReportCell, type Table } from "./table.ts";
  *   1-2,  8,         follower, a
  *   3,    9,         leader,   b
  */
-export function readTable(text: string, file: string): Description | undefined {
+export function readTable(text: string, file: string, ignoredColumns: readonly string[] = []): Description | undefined {
   const table = findTable(text, file);
-  return table && tableToDescription(table, file);
+  return table && tableToDescription(dropColumns(table, ignoredColumns, file), file);
+}
+
+function dropColumns(table: Table, ignored: readonly string[], file: string): Table {
+  const headings = table.header.cells.map(({ text }) => text);
+  const isIgnored = headings.map((heading) => ignored.includes(heading));
+  const drop = (row: Row): Row => ({ ...row, cells: row.cells.filter((_, index) => !isIgnored[index]) });
+  const header = drop(table.header);
+  if (findSidColumn(header) === -1) {
+    const sidHeading = cellText(table.header, findSidColumn(table.header));
+    throw new InputError([{ file, line: header.line, column: 1, fault: ["ignoresSids", quote(sidHeading)] }]);
+  }
+  return { ...table, headings, header, rows: table.rows.map(drop) };
 }
 
 /** Lists of votes and of servers make their own grid, and enter here. */

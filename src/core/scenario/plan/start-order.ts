@@ -10,7 +10,7 @@ import { createFirstStart, type WrittenStep } from "../model/written-step.ts";
  */
 export function startInOrder(sids: readonly number[], order: StartOrder): WrittenStep[] {
   const { heading, location, isVague, places } = order;
-  if (isVague) throw new InputError([{ ...location, fault: ["maybeStartOrder", quote(heading)] }]);
+  if (isVague) throw new InputError([{ ...location, fault: ["maybeStartOrder", quote(heading), heading] }]);
   const unplaced = sids.find((sid) => !places.has(sid));
   if (unplaced !== undefined)
     throw new InputError([{ ...location, fault: ["noStartPlace", quote(heading), unplaced] }]);

@@ -53,6 +53,7 @@ const inputs: Readonly<Record<string, string>> = {
   "restart.ndjson": await traceOf("five-server-restart"),
   "cold-start.ndjson": await traceOf("five-server-cold-start"),
   "no-quorum.ndjson": await traceOf("--servers 3 --leader 3 --fail 1,2 --restart 1"),
+  "notes.csv": "sid,zxid,notes,power\n1,9,old machine,on\n2,8,,on\n3,8,,off\n",
   "wrong-expect.yaml": "{ servers: 3, expect: { leader: 1 } }",
   "network.yaml": "{ servers: 3, network: { latency: 5, loss: 0.5, seed: 9 }, timing: { tickTime: 100 } }",
   "sound-link.yaml": "{ servers: 3, network: { loss: 1, slow: [{ between: [1, 2], loss: 0 }] } }",

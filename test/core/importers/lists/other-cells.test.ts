@@ -51,8 +51,11 @@ test("a table that sets a running server apart is read rightly or refused, unles
 
 describe("a refusal", () => {
   test.each([
-    ["en", /^zk-elect: -:4:5: power: .* rename the column to "alive" or "voting", .* Otherwise, remove the column\n$/],
-    ["zh-CN", /-:4:5.*power.*"alive" 或 "voting".*否则请删去这一列\n$/],
+    [
+      "en",
+      /^zk-elect: -:4:5: power: .* rename the column to "alive" or "voting", .* Otherwise, add --ignore-column power\n$/,
+    ],
+    ["zh-CN", /-:4:5.*power.*"alive" 或 "voting".*否则请加上 --ignore-column power\n$/],
   ])("of a column names its place and the ways out, in %s", async (language, message) => {
     const { note } = await simulate(table("power", ["on", "on", "off"]), "--lang", language);
     expect(note).toMatch(message);
@@ -67,7 +70,7 @@ describe("a refusal", () => {
   ])("of a remark under %s suggests words that are read", async (heading, usual, odd) => {
     const withRemark = (remark: string) => simulate(table(heading, [usual, usual, odd.replace("@", remark)]));
     const { note } = await withRemark("(unplugged)");
-    expect(note).toMatch(new RegExp(`-:4:5: ${heading}: .*Otherwise, remove the remark`));
+    expect(note).toMatch(new RegExp(`-:4:5: ${heading}: the remark in this cell is not understood`));
     const suggested = note.match(/(?<=")\(\w+\)/g) ?? [];
     expect(suggested).toHaveLength(2);
     for (const remark of suggested) expect((await withRemark(remark)).leader).toBe(1);

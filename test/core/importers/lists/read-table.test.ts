@@ -144,7 +144,7 @@ test("a server name without a number gives exactly one error", async () => {
 
 test("errors point to the cell that causes them", async () => {
   expect(await problemsOf("sid,rolle,zxid\n1,up,8\n1,,x\n2,,8,9\n", "f")).toEqual([
-    'f:1:5: unknown field "rolle"; did you mean role?',
+    'f:1:5: unknown field "rolle"; did you mean role? If not, add --ignore-column rolle',
     'f:3:4: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found "x"',
     "f:4:6: expected a table row with as many cells as the header row, found a cell without a heading",
   ]);

@@ -63,7 +63,7 @@ sampleEach(["last txn", "最大事务编号", "latest transaction id", "最新�
 
 test("an unknown numeric column is rejected if the table has no zxid column", async () => {
   expect(await problemsOf("sid,data\n1,8\n2,7\n", "f")).toEqual([
-    'f:1:5: the column "data" may contain zxids. If it does, rename the column to zxid. Otherwise, remove the column',
+    'f:1:5: the column "data" may contain zxids. If it does, rename the column to zxid. Otherwise, add --ignore-column data',
   ]);
   expect(await problemsOf("sid,data,zxid\n1,8,8\n2,7,7\n", "f")).toEqual([]);
   expect(await problemsOf("sid,client port\n1,2181\n2,2181\n", "f")).toEqual([]);
