@@ -30,9 +30,10 @@ export function detectOwnDocument(data: unknown): ErrorCode | undefined {
   return known && typeof version === "number" ? ["documentAsScenario", quote(known)] : undefined;
 }
 
+/** The indent stays in its line, and the name begins after all dashes. Otherwise a run of either takes quadratic time. */
+const key = /(?:^|[{,，[])[\p{Zs}\t-]*["'“‘]?([\p{L}\w$][\p{L}\w$-]*)["'”’]?\s*[:：=]/gmu;
+
 /** As a key, as in `servers:` or `servers =`. The same word inside a sentence does not count. */
 export function mentionsField(text: string, fields: ReadonlySet<string>): boolean {
-  return [...text.matchAll(/(?:^|[{,，[])[\s-]*["'“‘]?([\p{L}\w$-]+)["'”’]?\s*[:：=]/gmu)].some(([, name = ""]) =>
-    fields.has(name),
-  );
+  return [...text.matchAll(key)].some(([, name = ""]) => fields.has(name));
 }

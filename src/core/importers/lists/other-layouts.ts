@@ -151,7 +151,7 @@ function transpose(sidRow: Row, fieldRows: readonly Row[], file: string): Table 
 }
 
 /** A state that ends in s is a verb, as in the sentence `zk2 crashes`. */
-const nameAndState = /^(\s*)([^\s,:]+)[\s,:]+([^\s,]*[^\s,s])\s*$/;
+const nameAndState = /^(\s*)([^\s,:]+)[\s,:]+(?!:)([^\s,]*[^\s,s])\s*$/;
 
 /**
  * What a loop over `zkServer.sh status` prints. Only a server that follows or is up shows that the lines list all
