@@ -39,6 +39,8 @@ export interface Row {
   readonly isSeparated: boolean;
   /** The line ends with a separator, as `notes,crashed,,` does. */
   readonly endsEmpty?: boolean;
+  /** The number of cells in the line, including the empty ones at its end. */
+  readonly width?: number;
 }
 
 /** Lets other formats reuse the table importer. All cells get the position `at`. */
@@ -60,7 +62,7 @@ const loneStar = /^["`]?\\?\*+["`]?$/;
 export function parseRow(
   rawLine: string,
   lineNumber: number,
-  { pattern, isFrame }: Separator,
+  { pattern, isFrame, isSure }: Separator,
   maxCells = Infinity,
 ): Row {
   if (borderLine.test(rawLine)) return { cells: [], line: lineNumber, isSeparated: false };
@@ -82,14 +84,19 @@ export function parseRow(
   }
   if (cells.length < maxCells) add(line.length);
   const isSeparated = cells.length > 1;
-  if (isFrame && cells[0]?.text === "") cells.shift();
+  const opensFrame = isFrame && cells[0]?.text === "";
+  if (opensFrame) cells.shift();
   if (cells.every(({ text }) => text === "")) return { cells: [], line: lineNumber, isSeparated };
   const lastIndex = cells.findLastIndex(({ text, isStar }) => text !== "" || isStar);
+  const endsEmpty = lastIndex < cells.length - 1;
+  // The last bar of `| 1 | 8 |` adds no cell, and neither do spaces at the end.
+  const closesFrame = endsEmpty && (opensFrame || !isSure);
   return {
     cells: cells.slice(0, lastIndex + 1),
     line: lineNumber,
     isSeparated,
-    endsEmpty: lastIndex < cells.length - 1,
+    endsEmpty,
+    width: cells.length - Number(closesFrame),
   };
 }
 

@@ -1,7 +1,9 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Row } from "../../formats/tables.ts";
-import type { Description } from "../../scenario/model/description.ts";
+import type { Description, UnevenRow } from "../../scenario/model/description.ts";
+import { holdsLabels } from "../../scenario/parse-values/other-headings.ts";
+import { matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
 import { splitOffRemarks } from "./cell-remarks.ts";
 import { findTable } from "./find-table.ts";
@@ -20,7 +22,16 @@ import { cellText, findSidColumn, type ReportCell, type Table } from "./table.ts
  */
 export function readTable(text: string, file: string, ignoredColumns: readonly string[] = []): Description | undefined {
   const table = findTable(text, file);
-  return table && tableToDescription(dropColumns(table, ignoredColumns, file), file);
+  if (!table) return undefined;
+  const description = tableToDescription(dropColumns(table, ignoredColumns, file), file);
+  return { ...description, unevenRows: findUnevenRows(table) };
+}
+
+/** Empty if every column is read, because then no cell holds a password. */
+function findUnevenRows({ header, rows }: Table): UnevenRow[] {
+  const { width: expected } = header;
+  if (expected === undefined || header.cells.every(({ text }) => matchColumnName(text) || holdsLabels(text))) return [];
+  return rows.flatMap(({ line, width = expected }) => (width === expected ? [] : { line, width, expected }));
 }
 
 function dropColumns(table: Table, ignored: readonly string[], file: string): Table {
