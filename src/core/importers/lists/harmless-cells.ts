@@ -2,6 +2,7 @@
 
 import { suggestsOtherStatus } from "../../scenario/model/server-states.ts";
 import { withoutMarks } from "../../scenario/parse-values/labels.ts";
+import { readRemark } from "../../scenario/parse-values/remarks.ts";
 
 const unit =
   "(?:ms|s|sec|m|min|h|d|w|y|(?:second|minute|hour|day|week|time)s?|[kmgt]i?b?|[ap]m)(?![a-z])|" +
@@ -19,6 +20,14 @@ export function differOnlyInNumbers(cells: readonly string[]): boolean {
   return new Set(cells.map((text) => text.replace(number, "0"))).size === 1;
 }
 
+/** As Docker and Kubernetes print them. A number without a unit belongs to a name, as in `online-1`. */
+const uptime = new RegExp(String.raw`(?<!\d)\d+ ?(?:months?|years?|${unit})|about an? \w+|${share.source}`, "gi");
+
+/** `Running` or `Up 3 hours` */
+export function saysUp(text: string): boolean {
+  return readRemark(text.replace(uptime, " ").trim()).status?.isDown === false;
+}
+
 /** `east` or `Ubuntu 24.04 (LTS)`, but not `east (powered off)` or `east 🔴`. */
 export function isPlainText(text: string): boolean {
   const hasMark = text.split(/\s+/).some((word) => withoutMarks(word) === "");
@@ -34,12 +43,13 @@ export function isAboutVoting(note: string): boolean {
 
 const dataWords = [
   "(?:new|old|fresh|high|low|larg|small)e(?:r|st)|latest|most|recent|max|stale|behind|ahead|lag(?:s|ging)?",
-  "up to date|in sync|synced|data|zxid|has|is|the|slightly",
+  "up to date|in sync|synced|data|zxid|(?:my|s|server )?id|has|is|the|slightly",
 ];
-const chineseDataWords = "[最较較][新旧舊大小高低全]|落[后後]|[滞滯][后後]|已同步|[数數][据據]|稍微?|略|的";
+const chineseDataWords =
+  "[最较較][新旧舊大小高低全]|落[后後]|[滞滯][后後]|已同步|[数數][据據]|[编編][号號]|稍微?|略|的";
 const dataWord = new RegExp(`(?<![a-z])(?:${dataWords.join("|")})(?![a-z])|${chineseDataWords}`, "gi");
 
-/** `newest`, `(has the latest data)` or `← 数据最新` */
+/** `newest`, `(has the latest data)`, `← 数据最新` or `highest myid` */
 export function isAboutData(remark: string): boolean {
   const rest = remark.normalize("NFKC").replace(dataWord, "");
   return remark.search(dataWord) !== -1 && /^[\s()[\]【】,.。!#/<←-]*$/.test(rest);

@@ -4,6 +4,7 @@
  *   notes: (empty), newest, crashed    a state is read, and a remark on data is harmless
  *   uptime: 3d, 4d, 1h                 harmless, because only the numbers differ
  *   rack: a, a, b                      harmless by its heading
+ *   pod: Running, Running, Evicted     not harmless by its heading, because it holds states
  *   power: on, on, off                 refused, unless another cell says that the third server is down
  */
 
@@ -16,6 +17,7 @@ import { sidFromName } from "../../scenario/model/server-names.ts";
 import {
   isUsualStatus,
   mergeStatus,
+  namesFormerLeader,
   type ReportedStatus,
   statusesAgree,
   statusWords,
@@ -28,13 +30,14 @@ import {
   holdsStates,
   isInventoryName,
   isNoteName,
+  isOwnerName,
   isPortName,
 } from "../../scenario/parse-values/other-headings.ts";
 import { listGivenNames, type Reading, readLabels, readRemark } from "../../scenario/parse-values/remarks.ts";
 import { isStatusColumn, type ParsedServer } from "../../scenario/parse-values/server-fields.ts";
 import { isWholeName, matchColumnName, mayBePast } from "../../scenario/parse-values/table-column-names.ts";
 import { parseVoteTuple } from "../../scenario/parse-values/vote-tuples.ts";
-import { differOnlyInNumbers, isAboutData, isAboutVoting, isPlainText } from "./harmless-cells.ts";
+import { differOnlyInNumbers, isAboutData, isAboutVoting, isPlainText, saysUp } from "./harmless-cells.ts";
 import { isStartOrderName } from "./start-column.ts";
 
 export interface OtherColumn {
@@ -44,7 +47,7 @@ export interface OtherColumn {
   /** One for each server. */
   readonly cells: readonly string[];
   /** "remarks" are cells such as `9 (newest)`. Their `values` are read elsewhere. */
-  readonly kind: "answers" | "states" | "sids" | "names" | "notes" | "remarks" | "unknown";
+  readonly kind: "answers" | "states" | "sids" | "names" | "notes" | "remarks" | "inventory" | "unknown";
   readonly values?: readonly string[];
   /** Validation reports the unknown words in the main column of states. */
   readonly isField?: true;
@@ -57,8 +60,11 @@ export function classifyColumn(heading: string, cells: readonly string[]): Other
   if (holdsStates(heading)) return mayBePast(heading) ? "unknown" : "states";
   if (isStatusColumn(matchColumnName(heading)?.column) && isWholeName(heading)) return "answers";
   if (isNoteName(heading)) return "notes";
+  // If some cells say that their servers are up, the others may well say the opposite. But a team may be called "Online".
+  if (!isOwnerName(heading) && cells.some(saysUp) && !cells.every(saysUp)) return "unknown";
   const areNames = heading === "" ? new Set(cells).size === cells.length : holdsLabels(heading);
-  return areNames ? "names" : "unknown";
+  if (areNames) return "names";
+  return isInventoryName(heading) ? "inventory" : "unknown";
 }
 
 interface ReadColumn extends OtherColumn {
@@ -79,7 +85,8 @@ export function readOtherCells(written: readonly ParsedServer[], columns: readon
   ];
   const unread = read.flatMap((column) => listUnread(column, servers));
   const names = columns.filter(({ kind, heading }) => kind === "names" && heading !== "");
-  return { servers, refusals, unread, names: names.flatMap(({ cells }) => listGivenNames(cells, servers)) };
+  const leaderNote = findLeaderNote(read);
+  return { servers, refusals, unread, leaderNote, names: names.flatMap(({ cells }) => listGivenNames(cells, servers)) };
 }
 
 function readColumn(column: OtherColumn, servers: readonly ParsedServer[]): Reading[] {
@@ -96,6 +103,7 @@ function readColumn(column: OtherColumn, servers: readonly ParsedServer[]): Read
       return cells.map(readRemark);
     case "remarks":
       return cells.map((text, row) => readBesideValue(text, values[row] ?? ""));
+    case "inventory":
     case "unknown":
       return cells.map((unread) => ({ unread }));
   }
@@ -162,6 +170,16 @@ function findWinner(row: number, columns: readonly ReadColumn[]): Refusal | unde
   return column && areBare ? { column, row, fault: ["maybeWinner", describeNoteColumn(column, row)] } : undefined;
 }
 
+/** A note such as "leader crashed". Unlike "old leader, crashed", it says who leads when the run begins. */
+function findLeaderNote(columns: readonly ReadColumn[]) {
+  for (const column of columns.filter(({ kind }) => kind === "notes")) {
+    const row = column.readings.findIndex(({ status }) => status?.role === "leader" && status.isDown);
+    if (row !== -1 && !namesFormerLeader(column.cells[row] ?? ""))
+      return { column, row, noteColumn: describeNoteColumn(column, row) };
+  }
+  return undefined;
+}
+
 /** Blames the rarest text that is neither read nor harmless: of `123, 456, -`, the last. */
 function findHarm(column: ReadColumn, servers: readonly ParsedServer[]): Refusal | undefined {
   const cells = column.readings.map((reading, row) => ({ ...reading, row, server: servers[row]?.status ?? {} }));
@@ -188,13 +206,13 @@ function areAlike({ heading, kind }: OtherColumn, texts: readonly string[], serv
   return sidFromName(text) === undefined;
 }
 
-function isHarmless(text: string, { heading, kind }: OtherColumn, server: ReportedStatus): boolean {
+function isHarmless(text: string, { kind }: OtherColumn, server: ReportedStatus): boolean {
   if (text === "" || server.isDown || isAboutData(text)) return true;
   const isUp = server.isDown === false;
   const mayBeAnyNote = isUp && (server.role === "leader" || !isAboutVoting(text));
   if (kind === "notes") return mayBeAnyNote;
   if (kind === "states") return isUp && isUnknown(text.trim());
-  return kind === "unknown" && isInventoryName(heading) && (isPlainText(text) || mayBeAnyNote);
+  return kind === "inventory" && (isPlainText(text) || mayBeAnyNote);
 }
 
 /** A cell of notes or of an unknown column is never quoted, because it may be a password. */
@@ -203,7 +221,8 @@ function describeHarm(column: ReadColumn, text: string, row: number): ErrorCode 
   if (isStartOrderName(heading)) return ["unclearAnswer", quote(text), ["1", "2", "3"], heading];
   if (kind === "answers") return ["unclearAnswer", quote(text.trim()), ["yes", "no"], heading];
   if (kind === "states") return ["unclearAnswer", quote(text.trim()), statusWords, heading];
-  return kind === "unknown" ? ["unclearColumn", heading] : ["unclearNote", describeNoteColumn(column, row)];
+  if (kind === "unknown" || kind === "inventory") return ["unclearColumn", heading];
+  return ["unclearNote", describeNoteColumn(column, row)];
 }
 
 function describeNoteColumn({ heading, readings, canBeIgnored }: ReadColumn, row: number): NoteColumn | undefined {
@@ -214,7 +233,7 @@ function describeNoteColumn({ heading, readings, canBeIgnored }: ReadColumn, row
 function listUnread({ heading, cells, kind, readings }: ReadColumn, servers: readonly ParsedServer[]): UnreadText[] {
   return readings.flatMap(({ unread }, row): UnreadText[] => {
     if (isUnknown(unread.trim()) || (isPortName(heading) && !/\p{L}/u.test(unread))) return [];
-    if (kind === "unknown") return [{ name: heading }];
+    if (kind === "unknown" || kind === "inventory") return [{ name: heading }];
     // Only a cell that is partly read, as a name or a value, is quoted.
     if (kind === "sids" || kind === "names" || (kind === "remarks" && matchColumnName(heading)))
       return [{ text: cells[row] ?? "", kind: "label" }];
