@@ -1,4 +1,5 @@
 import { InputError } from "../../errors/input-error.ts";
+import { quote } from "../../errors/quote-value.ts";
 import { rowFromCells } from "../../formats/tables.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import { findLetteredServers } from "../../scenario/model/server-names.ts";
@@ -13,16 +14,18 @@ import {
 } from "../../scenario/parse-values/vote-tuples.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { tableToDescription } from "./read-table.ts";
+import { blank, findUnlistedMark } from "./vote-marks.ts";
 
 /** In characters. Real lists are much shorter. */
 export const maxVoteListLength = 10_000;
 
 /**
  * Reads votes such as `(1, 8) (2, 9)`, each as one server. Returns undefined if there are fewer than two, or if the
- * text says more, such as "S2 crashes".
+ * text says more, such as "S2 crashes". If only a mark is in the way, returns an error for the case that no other reader
+ * takes the text.
  * @param isInStory sentences around the list tell facts, so an unknown word before the votes may be the next event
  */
-export function readVoteList(text: string, file: string, isInStory = false): Description | undefined {
+export function readVoteList(text: string, file: string, isInStory = false): Description | InputError | undefined {
   if (text.length > maxVoteListLength) {
     const hasOnlyVotes = text.search(votePattern) !== -1 && !/[\p{L}\d]/u.test(text.replace(votePattern, ""));
     if (hasOnlyVotes) throw new InputError([{ file, fault: ["longVoteList", maxVoteListLength] }]);
@@ -39,7 +42,7 @@ export function readVoteList(text: string, file: string, isInStory = false): Des
   );
   const [first] = votes;
   if (!first || votes.length < 2) return undefined;
-  const around = plain.replace(votePattern, "\0").replace(headingPattern, " ").replace(outcome, " ");
+  const around = maskVotes(plain);
   const heading = parseTupleHeading(plain);
   const order = detectTupleOrder(
     votes.map(({ numbers }) => numbers),
@@ -53,9 +56,25 @@ export function readVoteList(text: string, file: string, isInStory = false): Des
   }
   const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
   if (hasOtherInformation(around, sids, isInStory)) return undefined;
+  const markAt = findUnlistedMark(around, harmlessWords);
+  if (markAt !== -1) {
+    const [mark = ""] = /~~|<s>|./isu.exec(plain.slice(markAt)) ?? [];
+    return new InputError([{ file, ...positionAt(plain, markAt), fault: ["markedVote", quote(mark)] }]);
+  }
   const rows = votes.map(({ numbers, at }) => rowFromCells(plain, at, numbers));
   const description = tableToDescription({ header: rowFromCells(plain, first.at, order), rows }, file);
   return heading ? description : recordAssumedOrder(description, first.numbers, order);
+}
+
+/** Writes `\0` over the votes, and spaces over their headings and labels. */
+function maskVotes(plain: string): string {
+  const masked = plain.replace(votePattern, (vote) => "\0".repeat(vote.length));
+  // In `(3, 9) (crashed, †)`, the second bracket only looks like a heading.
+  const isRemark = (bracket: string, at: number) =>
+    /\0 ?$/.test(masked.slice(at - 2, at)) && !parseTupleHeading(bracket);
+  return masked
+    .replace(headingPattern, (bracket, _, at: number) => (isRemark(bracket, at) ? bracket : blank(bracket)))
+    .replace(outcome, blank);
 }
 
 /** Diagrams in articles put a label such as `(elected)` next to a vote. */
@@ -116,14 +135,7 @@ const significantEnglish = new RegExp(
 const significantChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
-/** Marks that cross a vote out. */
-const crossingOut = /[×✗✘✕✖❌❎☒🚫⛔💀☠💥🔴]|~~/u;
-/** An x after a vote, at the start, or just before a vote, but not in "3.x" or "Question X:". `\0` stands for the vote. */
-const crossingOutByX = /\0[\s([]*x\b|^[^\p{L}\d]*x\b|(?<![\w.])x[ \t)\]]*\0/iu;
-
 /** An importer must not skip such a text, or it could simulate the wrong scenario. */
 function hasSignificantWords(text: string): boolean {
-  return [/\d/, crossingOut, crossingOutByX, significantEnglish, significantChinese].some((pattern) =>
-    pattern.test(text),
-  );
+  return [/\d/, significantEnglish, significantChinese].some((pattern) => pattern.test(text));
 }

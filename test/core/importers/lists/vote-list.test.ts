@@ -1,4 +1,5 @@
 import { describe, expect, test } from "vitest";
+import { InputError } from "../../../../src/core/errors/input-error.ts";
 import { readVoteList } from "../../../../src/core/importers/lists/vote-list.ts";
 import { sampleEach } from "../../../support/tiers.ts";
 import { failure, problemsOf, read } from "../../scenario/helpers.ts";
@@ -110,13 +111,13 @@ test.each(["(3,9) ✗", "(3,9) ☒", "(3,9) 🚫", "(3,9) 💀", "(3,9) x", "(3,
 );
 
 test.each(["x S1 (1,8)\nS2 (2,8)", "S1 (1,8)\n[x] S2 (2,8)"])("refuses the crossed-out server in %j", (text) => {
-  expect(readVoteList(text, "f")).toBeUndefined();
-  expect(readVoteList(text.replace("x", " "), "f")).toBeDefined();
+  expect(readVoteList(text, "f")).toBeInstanceOf(InputError);
+  expect(readVoteList(text.replace("x", " "), "f")).toHaveProperty("data");
 });
 
 test.each(["ZooKeeper 3.x votes:", "ZooKeeper 3.x", "Question X:", "集群X的投票："])(
   "the x in %j crosses no vote out",
   (title) => {
-    expect(readVoteList(`${title} (1,8) (2,8) (3,9)`, "f")).toBeDefined();
+    expect(readVoteList(`${title} (1,8) (2,8) (3,9)`, "f")).toHaveProperty("data");
   },
 );
