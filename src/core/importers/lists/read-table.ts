@@ -1,7 +1,7 @@
 import { InputError, type LocatedError } from "../../errors/input-error.ts";
 import { quote } from "../../errors/quote-value.ts";
 import type { Row } from "../../formats/tables.ts";
-import type { Description, UnevenRow } from "../../scenario/model/description.ts";
+import type { Description } from "../../scenario/model/description.ts";
 import { holdsLabels } from "../../scenario/parse-values/other-headings.ts";
 import { matchColumnName } from "../../scenario/parse-values/table-column-names.ts";
 import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
@@ -24,14 +24,16 @@ export function readTable(text: string, file: string, ignoredColumns: readonly s
   const table = findTable(text, file);
   if (!table) return undefined;
   const description = tableToDescription(dropColumns(table, ignoredColumns, file), file);
-  return { ...description, unevenRows: findUnevenRows(table) };
+  return { ...description, unevenRows: findUnevenRows(table, file) };
 }
 
 /** Empty if every column is read, because then no cell holds a password. */
-function findUnevenRows({ header, rows }: Table): UnevenRow[] {
+function findUnevenRows({ header, rows }: Table, file: string): LocatedError[] {
   const { width: expected } = header;
   if (expected === undefined || header.cells.every(({ text }) => matchColumnName(text) || holdsLabels(text))) return [];
-  return rows.flatMap(({ line, width = expected }) => (width === expected ? [] : { line, width, expected }));
+  return rows.flatMap(({ line, width = expected }): LocatedError[] =>
+    width === expected ? [] : [{ file, line, column: 1, fault: ["unevenRow", width, expected] }],
+  );
 }
 
 function dropColumns(table: Table, ignored: readonly string[], file: string): Table {

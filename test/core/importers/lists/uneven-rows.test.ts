@@ -48,9 +48,9 @@ test.each([
   ["2,9,x,follower,hunter", 5],
 ])("the row %s gets one error, which counts its cells", async (row, count) => {
   for (const text of [withRow(row), asMarkdown(withRow(row))]) {
-    expect(await problemsOf(text, "f")).toContain(
+    expect(await problemsOf(text, "f")).toEqual([
       `f:3:1: this row has ${count} cells, but the header row has 4; write one cell under each heading, with a dash for an empty one`,
-    );
+    ]);
     const { note } = await simulate(text, "--ignore-column", "password");
     expect(note).toMatch(/^zk-elect: -:3:1: this row has .*\n$/);
   }
