@@ -206,13 +206,15 @@ function areAlike({ heading, kind }: OtherColumn, texts: readonly string[], serv
   return sidFromName(text) === undefined;
 }
 
-function isHarmless(text: string, { kind }: OtherColumn, server: ReportedStatus): boolean {
+function isHarmless(text: string, { heading, kind }: OtherColumn, server: ReportedStatus): boolean {
   if (text === "" || server.isDown || isAboutData(text)) return true;
   const isUp = server.isDown === false;
   const mayBeAnyNote = isUp && (server.role === "leader" || !isAboutVoting(text));
   if (kind === "notes") return mayBeAnyNote;
   if (kind === "states") return isUp && isUnknown(text.trim());
-  return kind === "inventory" && (isPlainText(text) || mayBeAnyNote);
+  if (kind === "inventory") return isPlainText(text) || mayBeAnyNote;
+  // Of a server that is up, `disk: ok, ok, failed` says only that a disk has failed.
+  return kind === "unknown" && isInventoryName(heading) && mayBeAnyNote;
 }
 
 /** A cell of notes or of an unknown column is never quoted, because it may be a password. */

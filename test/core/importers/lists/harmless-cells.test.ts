@@ -33,6 +33,7 @@ describe("a column that says of some servers that they are up", () => {
     ["pod", "Running|Running|Running", 3],
     ["container", "Up 3 hours|Up About a minute|Up 2 days (healthy)", 3],
     ["state,pod", "up,Running|up,Running|down,Evicted", 1],
+    ["state,disk", "up,ok|up,ok|up,failed", 3],
     ["host", "online-1|online-2|backup-1", 3],
     ["rack", "up1|up2|low1", 3],
     ["team", "Online|Search|Ads", 3],
