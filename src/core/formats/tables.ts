@@ -169,9 +169,12 @@ export function htmlTablesToText(text: string): string | undefined {
   return Array.from(lines, (line = "") => line).join("\n");
 }
 
+/** A `<` that is never closed takes the rest of the cell, so that no later one searches it again. */
+const tagOrRest = /<(?:script|style)\b[\s\S]*?<\/(?:script|style)>|<[^>]*>?/gi;
+
 function htmlToPlainText(cell: string): string {
   return cell
-    .replace(/<(?:script|style)\b[\s\S]*?<\/(?:script|style)>|<[^>]*>/gi, " ")
+    .replace(tagOrRest, (text) => (text.endsWith(">") ? " " : text))
     .replace(/&#(x?)([\da-f]{1,6});/gi, (_, x: string, code: string) => {
       const point = Number.parseInt(code, x ? 16 : 10);
       return point <= 0x10ffff ? String.fromCodePoint(point) : " ";

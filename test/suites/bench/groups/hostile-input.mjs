@@ -39,6 +39,12 @@ const kinds = [
     parts: ["server ", "a;", "x\n\n\n", "服务器", "Who leads? "],
     textOf: (part) => repeat(part, 30_000),
   },
+  {
+    label: "a list of votes with a run",
+    command: "simulate",
+    parts: [",", "、", ":", "\n", "-"],
+    textOf: (part) => `(}${repeat(part, 9000)}1,8) (2,9) (3,7)`,
+  },
 ];
 
 export function bench() {
