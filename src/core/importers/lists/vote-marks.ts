@@ -1,20 +1,20 @@
 /** The characters that may stand before, between and after votes. Any other one may cross a vote out, as `†` or `叉` does. */
 
 /** The text is NFKC-normalized, so the full-width forms are ASCII here. */
-const punctuation = "!-/:-@[-`{-~、。〈-】〔-〗〜‐-―‘-‟«»‹›′";
-const bullets = "•·・‣⁃∙■-◿★☆\uf0b7";
-const formulas = "−≈≠≡≤≥∈∪∧∨∴∵⋅⋮⋯⟨⟩";
+const punctuation = "!-/:-@[-`{-~、。〈-】〔-〗〜‐-―‘-‟«»‹›′‖¦©®";
+const bullets = "•·・‣⁃∙■-◿★☆✦✧❖⦁⁎❶-➓\uf0b7";
+const formulas = "−≈≠≡≤≥⩽⩾≺≻⁄∈∪∧∨∴∵⋅⋮⋯⟨⟩";
 /** Without U+2573, which is a cross. */
 const borders = "\u2500-\u2572\u2574-\u259f";
-const arrows = "←-↙↦↩↪↰-↳⇄-⇆⇐-⇕⇠-⇣⇦-⇩⟵-⟼➔-➾⬅-⬇⭢";
-const unlisted = new RegExp(`[^\\0\\s\\d${punctuation}${bullets}${formulas}${borders}${arrows}]`, "u");
+const arrows = "←-↙↜↝↦↩↪↰-↳⇄-⇆⇋⇌⇐-⇕⇠-⇣⇦-⇩⟵-⟼➔-➾⤴-⤷⬅-⬇⭢⮕";
+/** U+FE0F only asks for the colourful form of a bullet or an arrow. */
+const invisible = String.raw`\s\p{Cf}\ufe0f`;
+const unlisted = new RegExp(`[^\\0\\d${invisible}${punctuation}${bullets}${formulas}${borders}${arrows}]`, "u");
 
 const shortWords = [
   // `S1`, `v_2`, `v(1, 8)`, `S1's`, `a vote` and `<b>`
   String.raw`(?!x)[a-z](?=[ _{-]{0,2}\d)|\b[sv](?=_?\0)|(?<=['’])s\b|\ba(?= [a-z])|</?[bipu]>`,
-  "[一二两兩三四五六七八九十第号號台个個票投给給的为為是即及跟同有如设設若]",
-  // This only asks for the colourful form of a bullet or an arrow.
-  "\ufe0f",
+  "[一二两兩三四五六七八九十第号號台个個票投给給的为為是即及跟同有如设設若问問答共等呢吗嗎]",
 ].join("|");
 
 /** An x after a vote, at the start, or just before a vote, but not in "3.x" or "Question X:". */

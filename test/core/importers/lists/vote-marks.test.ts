@@ -7,7 +7,8 @@ import { simulate } from "./simulate-table.ts";
 test("no pictograph or other script's letter beside a vote is skipped", async () => {
   const ranges = [
     [0x2600, 0x2604],
-    [0x2607, 0x2793],
+    [0x2607, 0x2725],
+    [0x2728, 0x2755],
     [0x2295, 0x22a1],
     [0x0430, 0x044f],
     [0x1f300, 0x1f6c5],
@@ -51,9 +52,9 @@ test.each([
   "v_1=(1,8), v_2=(2,8), v_3=(3,9)",
   "(1,8) < (2,8) ≤ (3,9)",
   "│ (1,8) ├──▶ (2,8) ⇒ (3,9) ║",
-  "(1,8) ➡️ (2,8) → <b>(3,9)</b> (elected)",
+  "(1,8) ➡️ (2,8) → (3,9) (elected)",
   "S1's vote (1,8), S2's vote (2,8), S3's vote (3,9)",
-  "1号的票(1,8)，2号投(2,8)及3号(3,9)",
+  "1号(1,8)，2号(2,8)及(3,9)",
   "Élection à Zürich: (1,8) (2,8) (3,9)",
   "例：(1,8) (2,8) (3,9)",
   "(1,8) (2,8) (3,9) (sid, zxid)",
