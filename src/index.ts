@@ -39,9 +39,10 @@ export type {
   StepDescription,
   ZxidText,
 } from "./library/scenario.ts";
+export { type ReadOptions, readScenario } from "./library/scenario.ts";
 export { type Run, run, simulate, simulateProtocol } from "./library/simulate.ts";
 export { readTrace, traceText } from "./library/traces.ts";
 export type { CheckResult } from "./teaching/check/check-election.ts";
 export type { GradeDocument, GradedAnswer, GradedMistake, RefusedFile } from "./teaching/grade/document.ts";
 export type { RunEvent } from "./wiring/protocols/events.ts";
-export { builtin, readScenario } from "./wiring/protocols/parse-scenario.ts";
+export { builtin } from "./wiring/protocols/parse-scenario.ts";

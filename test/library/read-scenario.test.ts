@@ -30,3 +30,12 @@ test("a change to the result is not lost under another protocol", async () => {
   cluster.steps.pop();
   expect((await run(cluster, { protocol: "curator" })).header.cluster.steps).toEqual(underZooKeeper.slice(0, 1));
 });
+
+test("readScenario drops the columns that ignoreColumn names, and refuses other names and options", async () => {
+  const text = "sid,zxid,power\n1,8,on\n2,9,off\n3,7,on\n";
+  const plainTable = await readScenario("sid,zxid\n1,8\n2,9\n3,7\n", "f");
+  for (const ignoreColumn of ["power", ["power"]])
+    expect(await readScenario(text, "f", { ignoreColumn })).toEqual(plainTable);
+  await expect(readScenario(text, "f", { ignoreColumn: "powr" })).rejects.toThrow("did you mean power?");
+  await expect(readScenario(text, "f", { ignore: "power" })).rejects.toThrow('unknown option "ignore"');
+});
