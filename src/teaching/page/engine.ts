@@ -12,7 +12,7 @@ import { messages as traditionalElectionTable } from "../../core/messages/electi
 };
 import { messages as simplifiedElectionTable } from "../../core/messages/election-table.zh-CN.ts";
 import type { Language } from "../../core/messages/languages.ts";
-import type { Animation } from "../../core/render/animation.ts";
+import { type Animation, holdPicture } from "../../core/render/animation.ts";
 import { titleOf } from "../../core/render/headings.ts";
 import { symbolsFor } from "../../core/render/style.ts";
 import { flagsToArgv } from "../../core/scenario/flags/to-flags.ts";
@@ -26,7 +26,6 @@ import { messages as traditionalAnimation } from "../../core/views/animation/mes
   script: "traditional",
 };
 import { messages as simplifiedAnimation } from "../../core/views/animation/messages.zh-CN.ts";
-import { holdPicture } from "../../core/views/animation/scene.ts";
 import { formatTask } from "../../core/views/election-table/blank/format-task.ts";
 import { parseTask, planTask, runTask } from "../../core/views/election-table/blank/task.ts";
 import { describeDecidingValues } from "../../core/views/election-table/notes/notes.ts";

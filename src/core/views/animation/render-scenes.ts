@@ -4,13 +4,13 @@
  */
 
 import { pushAll } from "../../lists.ts";
-import type { ReportProgress, Scene } from "../../render/animation.ts";
+import { holdPicture, type ReportProgress, type Scene } from "../../render/animation.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { Note } from "../election-table/notes/notes.ts";
 import type { Row, StepRows } from "../election-table/rows/row.ts";
 import { describeNewEpochStarts } from "../election-table/wording/current-rows.ts";
 import { renderCaption } from "./captions.ts";
-import { type AnimationContext, holdPicture, type PlannedScene } from "./scene.ts";
+import type { AnimationContext, PlannedScene } from "./scene.ts";
 import { buildServerLabels } from "./server-labels.ts";
 import { WriteNarrator } from "./writes/narrator.ts";
 

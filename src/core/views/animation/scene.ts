@@ -79,23 +79,6 @@ export function buildScene(
   return { ...scene, presence: columnSids.map((sid) => view.servers.of(sid, moment)?.presence ?? "off") };
 }
 
-/** A still copy of `scene` for another caption: the same servers, without messages, counts and highlighted votes. */
-export function holdPicture(scene: Scene, caption: string): Scene {
-  const { cells, rowCount, follows = [], network, labels, strips, presence, moment, isOver, detail } = scene;
-  return {
-    caption,
-    cells: cells.map(({ changed: _, ...cell }) => cell),
-    rowCount,
-    network,
-    follows,
-    ...(isOver && { isOver }),
-    ...(labels && { labels }),
-    ...(detail && { detail }),
-    ...(strips && { strips }),
-    ...(presence && moment && { presence, moment }),
-  };
-}
-
 /**
  * Counters such as "S1: 2 of 3 votes", for the top two candidates that have several votes. If each candidate has one
  * vote, a single counter without a name stands for all. There are none if the quorum size is a guess.

@@ -1,10 +1,9 @@
-import type { Animation, Scene } from "../../render/animation.ts";
+import { type Animation, holdPicture, type Scene } from "../../render/animation.ts";
 import { addNetwork, trackNetwork } from "../../render/election-table/network-faults.ts";
 import { labelWithCount, sidsOfColumns } from "../../render/election-table/table.ts";
 import { parseStep } from "../../trace/parse-step.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
 import type { AnimationMessages } from "../animation/messages.en.ts";
-import { holdPicture } from "../animation/scene.ts";
 import { WriteNarrator } from "../animation/writes/narrator.ts";
 import { describeStepResult } from "./explanation.ts";
 import { findOutcome } from "./outcome.ts";

@@ -8,10 +8,9 @@
  */
 import { countLeading } from "../../../binary-search.ts";
 import { sidsOf } from "../../../lists.ts";
-import type { Flight, Scene } from "../../../render/animation.ts";
+import { type Flight, holdPicture, type Scene } from "../../../render/animation.ts";
 import { hasOwnLists } from "../../../trace/cluster/member-lists.ts";
 import type { Note } from "../../election-table/notes/notes.ts";
-import { holdPicture } from "../scene.ts";
 import { type CaptionContext, describeChange, listWritesById } from "./captions.ts";
 import { type ChangeGroup, findWriteChanges, groupChanges, isLogChange, type WriteChange } from "./changes.ts";
 import { belongsToChange, canReplaceCaption, repeatsScene } from "./notes.ts";
