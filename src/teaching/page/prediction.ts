@@ -1,4 +1,4 @@
-import type { Animation, Focus, Scene } from "../../core/render/animation.ts";
+import { type Animation, type Focus, holdPicture, type Scene } from "../../core/render/animation.ts";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import { fillIn } from "./text.ts";
 
@@ -38,6 +38,15 @@ export function createSceneQuestion(
   if (own === undefined || answer === undefined) return undefined;
   const choices = [...new Set([own, vote, initialVote ?? own])].sort();
   return choices.length > 1 ? { text: describeReceipt(name, own, next.focus, messages), choices, answer } : undefined;
+}
+
+/** The servers of `scene`, without its messages and their comparison. Only the vote that is asked about is on its way. */
+export function pictureQuestion(scene: Scene, next: Scene | undefined): Scene {
+  const { focus, flights = [] } = next ?? {};
+  const asked = flights.filter(
+    ({ to, text }) => focus?.kind === "received" && to === focus.columns[0] && text === focus.vote,
+  );
+  return { ...holdPicture(scene, scene.caption), flights: asked.map((flight) => ({ ...flight, fate: "sent" })) };
 }
 
 /** States all that the receiver compares. */

@@ -125,7 +125,9 @@ async function savePng(title: string, caption: string): Promise<void> {
   const tableLeft = Math.max(cluster.width, strips?.width ?? 0) + 2 * margin;
   const width = tableLeft + rows.width + margin;
   context.font = captionFont;
-  const lines = wrapText(caption, (line) => context.measureText(line).width <= width - 2 * margin);
+  // While "Quiz me" waits for an answer, the picture belongs to its question.
+  const text = document.querySelector(".narration:has(.answer:enabled) .caption")?.textContent ?? caption;
+  const lines = wrapText(text, (line) => context.measureText(line).width <= width - 2 * margin);
   const captionHeight = lines.length * lineHeight + 2 * margin;
   const height =
     captionHeight + Math.max(cluster.height + (strips?.height ?? 0), headings.height + rows.height) + margin;

@@ -10,7 +10,7 @@ import { StripsView } from "./cluster/strips.tsx";
 import { ElectionTableView } from "./election-table.tsx";
 import { prefersReducedMotion, useKeys, useNextFocus } from "./hooks.ts";
 import { LessonText } from "./lesson.tsx";
-import { createSceneQuestion, type Question } from "./prediction.ts";
+import { createSceneQuestion, pictureQuestion, type Question } from "./prediction.ts";
 import { ServerDetails } from "./server-details.tsx";
 import { keepVotesWhole, splitCaption } from "./text.ts";
 
@@ -86,13 +86,14 @@ export function Stage({
   const playButton = useRef<HTMLButtonElement>(null);
   const nextButton = useRef<HTMLButtonElement>(null);
   const scene = scenes[index] as Scene;
-  const shown = useArrivalDelay(scene, scenes[index - 1]);
+  const arrived = useArrivalDelay(scene, scenes[index - 1]);
   const last = scenes.length - 1;
   const nameInAddress = (column: number) => sids[column]?.toString() ?? columns[column];
-  const column = columns.findIndex((_, at) => nameInAddress(at) === server);
-  const selected = column < 0 ? undefined : column;
+  const selected = [...columns.keys()].find((column) => nameInAddress(column) === server);
   const upcoming = isQuiz ? createSceneQuestion(animation, scene, scenes[index + 1], messages) : undefined;
   const question = askedAt === scene ? upcoming : undefined;
+  const picture = question ? pictureQuestion(scene, scenes[index + 1]) : scene;
+  const shown = question ? picture : arrived;
 
   const goTo = (to: number) => {
     on.onPlaying(false);
@@ -111,6 +112,12 @@ export function Stage({
   const answer = (asked: Question, given: string) => {
     setPrediction({ scene: scenes[index + 1], question: asked, given });
     goTo(index + 1);
+    nextButton.current?.focus({ preventScroll: true });
+  };
+  const cancel = () => {
+    if (picking) return setPicking(undefined);
+    if (!question) return on.onServer(undefined);
+    setAskedAt(undefined);
     nextButton.current?.focus({ preventScroll: true });
   };
   const togglePlaying = () => {
@@ -153,7 +160,7 @@ export function Stage({
     End: () => goTo(last),
     " ": togglePlaying,
     p: () => setQuiz(!isQuiz),
-    Escape: () => (picking ? setPicking(undefined) : on.onServer(undefined)),
+    Escape: cancel,
     ...answerKeys(question !== undefined),
   });
   useNextFocus(".actions", chooseNextFocus(picking, exercise));
@@ -172,10 +179,10 @@ export function Stage({
           onAnswer={answer}
         />
         <section class="panel cluster-panel" aria-label={messages.cluster}>
-          {hasMeter && <VoteMeter tallies={question ? undefined : shown.tallies} scene={scene} messages={messages} />}
+          {hasMeter && <VoteMeter tallies={shown.tallies} scene={picture} messages={messages} />}
           <ClusterView
             animation={animation}
-            scene={scene}
+            scene={picture}
             shown={shown}
             messages={messages}
             marked={exercise?.marked ?? picking?.columns ?? (selected === undefined ? [] : [selected])}
@@ -218,7 +225,7 @@ export function Stage({
           <ElectionTableView table={animation} rowCount={shown.rowCount} messages={messages} />
           <ServerDetails
             animation={animation}
-            scene={scene}
+            scene={picture}
             selected={selected}
             showsRule={!paragraphs && !exercise}
             messages={messages}

@@ -1,7 +1,8 @@
 import { expect, test } from "vitest";
 import { pageMessagesOf } from "../../../src/teaching/html-export/translations.ts";
-import { createSceneQuestion } from "../../../src/teaching/page/prediction.ts";
-import { runOnPage } from "./engine.ts";
+import { createSceneQuestion, pictureQuestion } from "../../../src/teaching/page/prediction.ts";
+import { sample } from "../../support/tiers.ts";
+import { runOnPage, zooKeeperScenarios } from "./engine.ts";
 
 test("a vote from a newer election is compared with the receiver's initial vote", () => {
   const animation = runOnPage("higher-clock-loses").animation("en");
@@ -12,3 +13,22 @@ test("a vote from a newer election is compared with the receiver's initial vote"
     answer: "(1, 8)",
   });
 });
+
+test.each(sample(zooKeeperScenarios))(
+  "in %s, a question's picture has no vote on its way but the one it names",
+  (name) => {
+    const animation = runOnPage(name).animation("en");
+    for (const [at, scene] of animation.scenes.entries()) {
+      const next = animation.scenes[at + 1];
+      const question = createSceneQuestion(animation, scene, next, pageMessagesOf("en"));
+      if (!question) continue;
+      const { cells, flights = [], compared, known, source, tallies } = pictureQuestion(scene, next);
+      const [, receiver, vote] = /(S\d+).* receives (?:the vote )?(\(.*?\))/.exec(question.text) ?? [];
+      for (const { to, text, fate } of flights)
+        expect([animation.columns[to], text, fate]).toEqual([receiver, vote, "sent"]);
+      expect(compared ?? known ?? source ?? tallies).toBeUndefined();
+      expect(cells.map(({ text }) => text)).toEqual(scene.cells.map(({ text }) => text));
+      expect(cells.filter(({ changed }) => changed)).toEqual([]);
+    }
+  },
+);
