@@ -1,5 +1,5 @@
 /** The task of an exercise, above a stage on which each click adds a step to the end of the run. */
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { PageMessages } from "../html-export/messages.en.ts";
 import type { PageExercise } from "../html-export/page-data.ts";
 import { countSetupSteps } from "../learn/exercises/exercises.ts";
@@ -9,7 +9,7 @@ import { type Change, findSceneAfter, formatChanges, parseChanges } from "./chan
 import type { Run, Runner } from "./engine.ts";
 import { prefersReducedMotion, useKeys } from "./hooks.ts";
 import { createMoves } from "./moves.ts";
-import { loadProgress, type SaveProgress } from "./progress.ts";
+import { loadProgress, type Progress, type SaveProgress } from "./progress.ts";
 import { Stage, type StageProps } from "./stage.tsx";
 import { fillIn, keepVotesWhole } from "./text.ts";
 
@@ -21,19 +21,21 @@ interface Props {
   readonly language: string;
   readonly stage: StageProps;
   readonly runWith: Runner;
-  readonly storedSteps: string | undefined;
+  readonly progress: Progress;
+  readonly hasStorageFailed: boolean;
   readonly onShow: (fields: Address, scene: number | undefined, plays: boolean) => void;
   readonly onSave: SaveProgress;
 }
 
-export function Exercise({ exercise, run, isSolution, language, stage, runWith, storedSteps, ...on }: Props) {
+export function Exercise(props: Props) {
+  const { exercise, run, isSolution, language, stage, runWith, hasStorageFailed, onShow } = props;
   const { animation, index, messages } = stage;
   const [hasHint, setHint] = useState(false);
   const [isHurrying, setHurrying] = useState(false);
   const [picking, setPicking] = useState<PendingSelection | undefined>(undefined);
   const [refusal, setRefusal] = useState<string | undefined>(undefined);
   const shownSteps = formatChanges(run.changes);
-  const { isFromLink, recordMove } = useOwnSteps({ exercise, run, isSolution, runWith, storedSteps, ...on });
+  const { lastSteps, ownSolution, isFromLink, recordMove } = useOwnSteps(props);
   const last = animation.scenes.length - 1;
   useLayoutEffect(() => setRefusal(undefined), [animation, picking]);
   useLayoutEffect(() => {
@@ -48,7 +50,7 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     const plays = first !== undefined && !prefersReducedMotion();
     setPicking(undefined);
     setHurrying(plays);
-    on.onShow(fields, plays ? first : undefined, plays);
+    onShow(fields, plays ? first : undefined, plays);
   };
   const showSteps = (next: Run, first?: number) => {
     const changes = formatChanges(next.changes);
@@ -78,7 +80,7 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     else refuse(fillIn(messages.earlierScene, { name: animation.columns[column] ?? "" }));
   };
   const toggleSolution = () => {
-    if (isSolution) return show({ part: "exercise" });
+    if (isSolution) return show({ part: "exercise", changes: lastSteps });
     const solved = solve();
     show({ part: "solution" }, sceneAfter(solved, solved.changes[0]));
   };
@@ -98,11 +100,13 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     return isQuick && !outcome ? `${labels[shownStep - 1]} …` : stage.caption;
   };
   const button = (
-    action: "write" | "split" | "storedSteps" | "undo" | "tryAgain",
+    action: "write" | "split" | "mySteps" | "mySolution" | "undo" | "tryAgain",
     onClick: () => void,
     isDisabled = false,
   ) => <ActionButton action={action} label={messages[action]} isDisabled={isDisabled} onClick={onClick} />;
-  const offersStored = storedSteps !== undefined && storedSteps !== shownSteps && !isSolution;
+  const offer = (action: "mySteps" | "mySolution", steps: string | undefined) =>
+    steps !== undefined && steps !== shownSteps && !isSolution && button(action, () => show({ changes: steps }));
+  const isUnsaved = hasStorageFailed && outcome === "solved" && !isSolution && !isFromLink;
   const actions = picking ? (
     <PickingBar
       picking={picking}
@@ -115,8 +119,11 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
     <div class="actions">
       {exercise.allowed.includes("write") && button("write", () => attempt(addStep(run, "write", [])), !isOpen)}
       {exercise.allowed.includes("partition") && button("split", () => setPicking(emptySplit), !isOpen)}
-      <p class="warning">{stage.notice}</p>
-      {offersStored && button("storedSteps", () => show({ changes: storedSteps }))}
+      <p class="warning" role="status">
+        {isUnsaved ? messages.notSaved : stage.notice}
+      </p>
+      {offer("mySteps", lastSteps)}
+      {offer("mySolution", ownSolution)}
       {button("undo", () => undo?.(), !undo)}
       {button("tryAgain", () => showSteps(keepSteps(0)), !undo)}
     </div>
@@ -143,7 +150,7 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
           <ActionButton action="hint" label={messages.hint} onClick={toggleHint} />
           <ActionButton
             action="solution"
-            label={isSolution ? messages.hideSolution : messages.showSolution}
+            label={isSolution ? messages.mySteps : messages.showSolution}
             onClick={toggleSolution}
           />
         </div>
@@ -173,36 +180,25 @@ export function Exercise({ exercise, run, isSolution, language, stage, runWith, 
   );
 }
 
-/**
- * Stores the learner's own steps. A solution is always stored. Any other move replaces the stored steps only if it begins
- * from them, as "Try again" does, or if they are unfinished and the learner has gone back from them.
- */
-function useOwnSteps({ exercise, run, isSolution, runWith, storedSteps, onSave }: Omit<Props, "language" | "stage">) {
-  const [ownSteps] = useState(new Set([""]));
-  if (storedSteps) ownSteps.add(storedSteps);
-  const shown = formatChanges(run.changes);
-  const isFromLink = !isSolution && !ownSteps.has(shown);
-  /** The stored steps, if this stage has shown them since the last link. */
-  const seen = useRef<string | undefined>(undefined);
-  if (shown === storedSteps) seen.current = storedSteps;
-  else if (isFromLink) seen.current = undefined;
-  const store = (steps: string) => onSave({ steps: { [exercise.id]: steps } });
+/** Only a move saves. It replaces the last steps, and it replaces the solution only with another one. */
+function useOwnSteps({ exercise: { id }, run, isSolution, runWith, progress, onSave }: Props) {
+  const solves = (steps: string | undefined) =>
+    steps !== undefined && runWith(parseChanges(steps).filter((change) => change !== undefined))?.state === "solved";
+  const findSolution = ({ solutions, steps }: Progress) => [solutions[id], steps[id]].find(solves);
+  const lastSteps = progress.steps[id];
+  const ownSolution = useMemo(() => findSolution(progress), [progress]);
 
-  // Not only a move leads to a solution: the browser's Back button can too.
-  const ownSolution = run.state === "solved" && !isSolution && !isFromLink ? shown : undefined;
-  useLayoutEffect(() => {
-    if (ownSolution) store(ownSolution);
-  }, [ownSolution]);
+  // The browser's Back button can return to any steps that the learner has had.
+  const [ownSteps] = useState(new Set<string | undefined>([""]));
+  ownSteps.add(lastSteps).add(ownSolution);
+  const isFromLink = !isSolution && !ownSteps.has(formatChanges(run.changes));
 
-  const solves = (steps: string) =>
-    runWith(parseChanges(steps).filter((change) => change !== undefined))?.state === "solved";
   const recordMove = (steps: string) => {
-    ownSteps.add(steps);
-    // Another tab may have changed the storage.
-    const stored = loadProgress().steps[exercise.id];
-    if (stored === undefined || stored === shown || (stored === seen.current && !solves(stored))) store(steps);
+    // This tab may not have heard of another tab's solution.
+    const solution = solves(steps) ? steps : findSolution(loadProgress());
+    onSave({ steps: { [id]: steps }, solutions: solution ? { [id]: solution } : {} });
   };
-  return { isFromLink, recordMove };
+  return { lastSteps, ownSolution, isFromLink, recordMove };
 }
 
 const emptySplit: PendingSelection = { kind: "split", columns: [] };

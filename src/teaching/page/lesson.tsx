@@ -68,10 +68,12 @@ interface QuestionsProps extends Props {
   readonly lesson: PageLesson;
   /** The index of the user's choice, for each answered question. */
   readonly given: readonly number[];
+  readonly hasStorageFailed: boolean;
   readonly onSave: SaveProgress;
 }
 
-export function Questions({ lesson: { id, questions, more }, given, next, messages, ...on }: QuestionsProps) {
+export function Questions({ lesson, given, hasStorageFailed, next, messages, ...on }: QuestionsProps) {
+  const { id, questions, more } = lesson;
   const count = questions.length;
   const [wanted, setIndex] = useState(Math.min(given.length, count - 1));
   // Another tab may have deleted the answers.
@@ -128,6 +130,7 @@ export function Questions({ lesson: { id, questions, more }, given, next, messag
                   {messages.answerAgain}
                 </button>
               </p>
+              {hasStorageFailed && <p class="warning">{messages.notSaved}</p>}
               <p class="quiet">
                 {messages.moreDetail} <code class="command">{more}</code>
               </p>

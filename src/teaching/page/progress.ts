@@ -9,8 +9,10 @@ export interface Progress {
   readonly done: Readonly<Record<string, Score>>;
   /** By lesson id: the index of each choice in the latest quiz, finished or not. */
   readonly answers: Readonly<Record<string, readonly number[]>>;
-  /** By exercise id: the learner's steps, as `formatChanges` writes them. */
+  /** By exercise id: the steps after the learner's last move, as `formatChanges` writes them. */
   readonly steps: Readonly<Record<string, string>>;
+  /** By exercise id: the learner's latest steps that solved it. Up to 3.2.0, they were only in `steps`. */
+  readonly solutions: Readonly<Record<string, string>>;
 }
 
 interface Score {
@@ -22,7 +24,7 @@ interface Score {
 export type SaveProgress = (added: Partial<Progress>) => void;
 
 const storageKey = "zk-elect:progress:1";
-const noProgress: Progress = { done: {}, answers: {}, steps: {} };
+const noProgress: Progress = { done: {}, answers: {}, steps: {}, solutions: {} };
 
 /** WebKit sends no `storage` event to a `file:` page, and a page in the browser's history misses it. */
 const storageEvents = ["storage", "focus", "pageshow"];
@@ -100,24 +102,30 @@ function tryStorage<Result>(use: () => Result): Result | undefined {
   }
 }
 
-function addTo({ done, answers, steps }: Progress, added: Partial<Progress>): Progress {
+function addTo({ done, answers, steps, solutions }: Progress, added: Partial<Progress>): Progress {
   return keepValidEntries({
     done: { ...done, ...added.done },
     answers: { ...answers, ...added.answers },
     steps: { ...steps, ...added.steps },
+    solutions: { ...solutions, ...added.solutions },
   });
 }
 
-function keepValidEntries({ done, answers, steps }: Partial<Progress>): Progress {
+function keepValidEntries({ done, answers, steps, solutions }: Partial<Progress>): Progress {
   return {
     done: keepValid(done, (score) => isCount(score?.right) && isCount(score?.of)),
     answers: keepValid(answers, (given) => Array.isArray(given) && given.length > 0 && given.every(isCount)),
-    steps: keepValid(steps, (changes) => typeof changes === "string" && /^[\w@,-]+$/.test(changes)),
+    steps: keepValid(steps, isSteps),
+    solutions: keepValid(solutions, isSteps),
   };
 }
 
 function keepValid<Value>(stored: Record<string, Value> | undefined, isValid: (value: Value | null) => boolean) {
   return Object.fromEntries(Object.entries(stored ?? {}).filter(([, value]) => isValid(value)));
+}
+
+function isSteps(changes: string | null): boolean {
+  return typeof changes === "string" && /^[\w@,-]+$/.test(changes);
 }
 
 function isCount(value: number | undefined): boolean {

@@ -27,7 +27,12 @@ test("new answers and steps join the unfinished answers of 2.0.0, and empty ones
   useStorage({ [key]: '{"done":{},"answers":{"vote":[1],"rounds":[0,2]}}' });
   saveProgress({ steps: { noMajority: "fail-1@0", observers: "fail-4@0" } });
   saveProgress({ answers: { rounds: [] }, steps: { observers: "" } });
-  expect(loadProgress()).toEqual({ done: {}, answers: { vote: [1] }, steps: { noMajority: "fail-1@0" } });
+  expect(loadProgress()).toEqual({
+    done: {},
+    answers: { vote: [1] },
+    steps: { noMajority: "fail-1@0" },
+    solutions: {},
+  });
 });
 
 test.each([
@@ -40,10 +45,11 @@ test.each([
   '{"done":{"vote":{"right":-1,"of":2}}}',
   '{"done":{"vote":{"right":"2","of":2}}}',
   '{"steps":{"noMajority":["fail-1@0"]}}',
+  '{"solutions":{"noMajority":7}}',
   '{"steps":{"noMajority":"\\ud800"}}',
 ])("the page replaces the damaged progress %j", (text) => {
   useStorage({ [key]: text });
   const done = { rounds: { right: 1, of: 3 } };
   saveProgress({ done });
-  expect(loadProgress()).toEqual({ done, answers: {}, steps: {} });
+  expect(loadProgress()).toEqual({ done, answers: {}, steps: {}, solutions: {} });
 });

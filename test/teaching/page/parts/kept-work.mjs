@@ -4,8 +4,9 @@ import { clickAction, clickServer, load, nextPaint, readMarks } from "../session
 export async function run(session) {
   await keepSteps(session);
   await keepSolution(session);
-  await keepUnfinishedSteps(session);
-  await saveShownSolution(session);
+  await saveLastMove(session);
+  await saveOnlyMoves(session);
+  await keepOldSolution(session);
   await replaceSolution(session);
   await shareExercise(session);
   await keepAnswers(session);
@@ -47,13 +48,22 @@ async function keepSteps(session) {
   await page.goto("about:blank");
   await load(page, untouchedLink);
   await check(["open"], "on the next visit, through a link that was copied before the first step");
-  await clickAction(page, "storedSteps");
-  await check(solved, "after My saved steps");
+  await clickAction(page, "mySolution");
+  await check(solved, "after My solution");
 
   await clickAction(page, "tryAgain");
   await page.click(".parts a:text-is('7.1')");
   await page.click(".parts a:text-is('Exercise')");
   await check(["open"], "after Try again");
+  await page.reload();
+  await clickAction(page, "mySolution");
+  await check(solved, "of the solution after Try again");
+  await clickAction(page, "undo");
+  await page.reload();
+  await clickAction(page, "mySolution");
+  await check(solved, "of the solution after Undo");
+  await clickAction(page, "mySteps");
+  await check(["Restart S3", "open"], "after My steps");
 }
 
 async function keepSolution(session) {
@@ -67,7 +77,8 @@ async function keepSolution(session) {
     await load(solving, `${session.playground}#show=7`);
     await solving.reload();
     await solving.click(".parts a:text-is('Exercise')");
-    session.checkEqual(await readAttempt(solving), ["Restart S3", "Fail S1", "solved"], `the stored steps ${when}`);
+    await clickAction(solving, "mySolution");
+    session.checkEqual(await readAttempt(solving), ["Restart S3", "Fail S1", "solved"], `the solution ${when}`);
   };
   await clickServer(stale, 1);
   session.checkEqual(await readAttempt(stale), ["Fail S1", "open"], "the steps of the stale tab");
@@ -79,40 +90,80 @@ async function keepSolution(session) {
   await checkStored("after Undo in someone else's link");
 }
 
-const readStoredSteps = (page) =>
-  page.evaluate(() => Object.values(JSON.parse(localStorage.getItem("zk-elect:progress:1")).steps));
+const key = "zk-elect:progress:1";
+const readStored = (page) => page.evaluate((key) => localStorage.getItem(key), key);
 
-async function keepUnfinishedSteps(session) {
+async function saveLastMove(session) {
   const page = await session.open(session.playground + exercise);
-  const stale = await session.newTab(page.context());
-  await load(stale, session.playground + exercise);
-  const check = async (tab, steps, when) => {
-    await readAttempt(tab);
-    session.checkEqual(await readStoredSteps(tab), [steps], `the unfinished steps ${when}`);
+  const other = await session.newTab(page.context());
+  await load(other, session.playground + exercise);
+  const check = async (expected, when) => {
+    const visit = await session.newTab(page.context());
+    await load(visit, `${session.playground}#show=7`);
+    await visit.click(".parts a:text-is('Exercise')");
+    session.checkEqual(await readAttempt(visit), expected, `the steps of the next visit ${when}`);
+    await visit.close();
   };
-  await clickServer(page, 2);
-  await page.goBack();
   await clickServer(page, 3);
-  await check(page, "restart-3@2", "after the browser's Back and another step");
-  await stale.waitForSelector("[data-action=storedSteps]");
-  await clickServer(stale, 1);
-  await check(stale, "restart-3@2", "after a step in a stale tab");
-  await load(page, `${session.playground}${exercise}&changes=fail-1@2`);
+  await clickServer(other, 1);
+  await check(["Fail S1", "open"], "after a move in a second tab");
+  await clickAction(page, "solution");
+  await page.getByRole("button", { name: "My steps" }).click();
+  session.checkEqual(await readAttempt(page), ["Fail S1", "open"], "My steps in the first tab");
+
+  await load(page, `${session.playground}${exercise}&changes=restart-3@2`);
+  await clickServer(page, 2);
+  await check(await readAttempt(page), "after a move that follows a link");
+  await load(page, `${session.playground}${exercise}&changes=fail-2@2`);
   await clickAction(page, "tryAgain");
-  await check(page, "restart-3@2", "after Try again in someone else's link");
+  await check(["open"], "after Try again in a link");
 }
 
-async function saveShownSolution(session) {
+async function saveOnlyMoves(session) {
   const page = await session.open(session.playground + exercise);
+  const check = async (expected, when) => {
+    await page.waitForSelector(".task");
+    await page.evaluate(nextPaint);
+    session.checkEqual(await readStored(page), expected, `the progress after ${when}`);
+  };
   for (const sid of [3, 1]) await clickServer(page, sid);
-  await clickAction(page, "tryAgain");
+  await clickAction(page, "undo");
+  const saved = await readStored(page);
   await page.goBack();
   session.checkEqual(await readAttempt(page), ["Restart S3", "Fail S1", "solved"], "the steps after Back");
-  session.checkEqual(await readStoredSteps(page), ["restart-3@2,fail-1@3"], "the solution that Back has led to");
+  await check(saved, "Back");
+  const solvedLink = page.url();
+  for (const action of ["solution", "solution", "mySolution", "mySteps"]) {
+    await clickAction(page, action);
+    await check(saved, action);
+  }
 
-  const reader = await session.open(page.url());
-  await readAttempt(reader);
-  session.checkEqual(await reader.evaluate(() => localStorage.length), 0, "stored items after a link to a solution");
+  await clickAction(page, "mySolution");
+  await page.click(".course-link");
+  for (const action of ["forget", "delete"]) await clickAction(page, action);
+  await page.goBack();
+  await check(null, "forgetting and Back");
+  await page.goto("about:blank");
+  await load(page, solvedLink);
+  await check(null, "a link to a solution");
+}
+
+/** Up to 3.2.0, a solution was stored as the learner's steps. */
+async function keepOldSolution(session) {
+  const page = await session.open(session.playground + exercise);
+  await clickServer(page, 3);
+  const [id] = Object.keys(JSON.parse(await readStored(page)).steps);
+  const old = JSON.stringify({ done: {}, answers: {}, steps: { [id]: "restart-3@2,fail-1@3" } });
+  await page.evaluate((item) => localStorage.setItem(...item), [key, old]);
+  await page.goto("about:blank");
+  await load(page, `${session.playground}#show=7`);
+  await page.click(".parts a:text-is('Exercise')");
+  const solved = ["Restart S3", "Fail S1", "solved"];
+  session.checkEqual(await readAttempt(page), solved, "the steps of an old entry");
+  await clickAction(page, "tryAgain");
+  await page.reload();
+  await clickAction(page, "mySolution");
+  session.checkEqual(await readAttempt(page), solved, "the solution of an old entry after Try again");
 }
 
 async function replaceSolution(session) {
@@ -126,7 +177,7 @@ async function replaceSolution(session) {
     for (const sid of sids) await clickServer(page, sid);
   }
   await load(page, `${session.playground}#show=1&screen=3&part=exercise`);
-  await clickAction(page, "storedSteps");
+  await clickAction(page, "mySolution");
   session.checkEqual(
     await readAttempt(page),
     ["Fail S1", "Fail S2", "Fail S4", "solved"],
@@ -158,7 +209,7 @@ async function shareExercise(session) {
   };
   session.checkEqual(await open(links[0]), ["open"], "the task alone, for a reader with stored steps");
   session.checkEqual(await open(links[1]), ["Steps from the link", "Restart S3", "open"], "the task with steps");
-  await clickAction(reader, "storedSteps");
+  await clickAction(reader, "mySteps");
   session.checkEqual(await readAttempt(reader), ["Fail S1", "open"], "the reader's own steps afterwards");
 }
 
@@ -199,7 +250,11 @@ async function forgetInOtherTabs(session) {
   await answering.click(".answer");
   session.checkEqual((await readMarks(answering)).length > 0, true, "whether the first answer is marked");
   const stored = await answering.evaluate(() => Object.values(localStorage).map((text) => JSON.parse(text)));
-  session.checkEqual(stored, [{ done: {}, answers: { rounds: [0] }, steps: {} }], "the progress after forgetting");
+  session.checkEqual(
+    stored,
+    [{ done: {}, answers: { rounds: [0] }, steps: {}, solutions: {} }],
+    "the progress after forgetting",
+  );
 
   // As in WebKit, the tab hears of no change until it gets the focus.
   await answering.evaluate(() => {

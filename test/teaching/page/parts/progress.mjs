@@ -1,6 +1,6 @@
 // Finishes a lesson with stored, blocked and damaged progress, and with a reload between two answers.
 import { readFileSync } from "node:fs";
-import { clickAction, load } from "../session.mjs";
+import { clickAction, clickServer, load } from "../session.mjs";
 
 const stored = JSON.parse(readFileSync(new URL("../../../suites/released/frozen/page-progress.json", import.meta.url)));
 
@@ -48,7 +48,19 @@ export async function run(session) {
   session.checkEqual(await answerLesson3(3), [...untouched, "✓ 2/3"], "an answer that no question offers");
 
   const saysNotSaved = () => page.isVisible(".course :text('cannot save your progress')");
+  const checkResults = async (lesson, expected) => {
+    const warning = "main :text('cannot save your progress')";
+    await load(page, `${session.playground}#show=${lesson}&part=questions`);
+    await page.click(".answer");
+    while (!(await page.isVisible(".result"))) for (const control of [".next", ".answer"]) await page.click(control);
+    session.checkEqual(await page.isVisible(warning), expected, "whether the score says that it is not saved");
+    await load(page, `${session.playground}#show=7&screen=1&part=exercise`);
+    for (const sid of [3, 1]) await clickServer(page, sid);
+    await page.waitForSelector("[data-outcome=solved]");
+    session.checkEqual(await page.isVisible(warning), expected, "whether the solution says that it is not saved");
+  };
   session.check(!(await saysNotSaved()), "working storage is said to fail");
+  await checkResults(1, false);
   await page.evaluate(() => {
     Storage.prototype.setItem = () => {
       throw new DOMException("full", "QuotaExceededError");
@@ -58,6 +70,8 @@ export async function run(session) {
   for (const control of [".answer", ".course-link"]) await page.click(control);
   await page.waitForSelector(".cards");
   session.check(await saysNotSaved(), "the list does not say that the storage is full");
+  await checkResults(2, true);
+  await page.click(".course-link");
 
   await page.addInitScript(() =>
     Object.defineProperty(globalThis, "localStorage", {
@@ -69,5 +83,8 @@ export async function run(session) {
   await page.reload();
   session.checkEqual(await answerLesson3(3), untouched, "blocked storage");
   session.check(await saysNotSaved(), "the list does not say that the storage is blocked");
+  await checkResults(1, true);
+  for (const action of ["tryAgain", "mySolution"]) await clickAction(page, action);
+  await page.waitForSelector("[data-outcome=solved]");
   return "finished lessons are remembered and forgotten, and blocked or damaged storage does no harm";
 }
