@@ -172,7 +172,9 @@ export function Stage({
       <main class="stage" data-panel={panel}>
         <Narration
           caption={caption}
-          detail={exercise?.rule ?? scene.detail}
+          detail={
+            exercise?.rule ?? [picture.delayReason, picture.detail].filter(Boolean).join(messages.betweenSentences)
+          }
           question={question}
           prediction={isQuiz && prediction?.scene === scene ? prediction : undefined}
           messages={messages}
@@ -365,8 +367,8 @@ function Narration({ caption, detail, question, prediction, messages, onAnswer }
   );
 }
 
-function findNewDetail({ detail = "" }: Scene, previous: Scene | undefined): string {
-  return detail === previous?.detail ? "" : detail;
+function findNewDetail({ delayReason = "", detail = "" }: Scene, previous: Scene | undefined): string {
+  return detail === previous?.detail ? delayReason : delayReason + detail;
 }
 
 /** A Chinese character takes as long to read as three letters. */

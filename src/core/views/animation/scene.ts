@@ -6,6 +6,7 @@ import type { ElectionTableMessages } from "../../messages/election-table.en.ts"
 import type { Scene, Tally } from "../../render/animation.ts";
 import type { NetworkLookup } from "../../render/election-table/network-faults.ts";
 import type { ZooKeeperView } from "../../trace/trace-view.ts";
+import { describeDelay } from "../election-table/notes/delays.ts";
 import { countVotes } from "../election-table/rows/count-votes.ts";
 import type { Row, VoteCount } from "../election-table/rows/row.ts";
 import { buildCell, countLeaders } from "../election-table/wording/render-cells.ts";
@@ -44,10 +45,12 @@ export interface PlannedScene extends Omit<Scene, "caption"> {
 
 /** The row's servers, with its label as the caption. The user can jump to a step, and to a time in real logs. */
 export function buildLabelScene(context: SceneContext): PlannedScene {
-  const { row, rowIndex, messages } = context;
+  const { row, rowIndex, view, messages } = context;
   const label = formatRowLabel(row.cause, messages);
+  const delay = row.cause.kind === "looking" ? describeDelay(row.cause, view, messages) : undefined;
   const isJumpTarget = row.cause.kind === "step" || row.cause.kind === "first" || "at" in row.cause;
-  return { label, ...buildScene(row, rowIndex + 1, context), ...(isJumpTarget && { begins: label }) };
+  const scene = { label, ...buildScene(row, rowIndex + 1, context) };
+  return { ...scene, ...(isJumpTarget && { begins: label }), ...(delay && { delayReason: delay.text }) };
 }
 
 /** Draws the servers, without a caption. `changed` are those whose votes are highlighted. */

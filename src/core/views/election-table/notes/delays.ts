@@ -14,22 +14,30 @@ export function describeDelays(
   view: ZooKeeperView,
   messages: ElectionTableMessages,
 ): Note[] {
-  // The rows of real logs have a time of day, and not a delay.
-  if (view.trace.header.source === "log") return [];
   const notes: Note[] = [];
   const isFirstTime = firstTimeTest();
   for (const { segment, rows } of steps) {
     for (const { cause } of rows) {
-      // The label "S1 is ahead of the leader" has no time.
-      if (cause.kind !== "looking" || cause.ahead.length > 0) continue;
-      const reasons = describeReasons(cause, view, messages);
+      if (cause.kind !== "looking") continue;
+      const note = describeDelay(cause, view, messages);
       const delayKey = `${cause.afterMs} ${[...new Set(cause.events.map(({ reason }) => reason))].sort()}`;
-      if (reasons.length === 0 || !isFirstTime(delayKey)) continue;
-      const question = messages.delay.why(cause.afterMs);
-      notes.push({ step: segment.number, topic: "delay", question, text: messages.sentences([question, ...reasons]) });
+      if (note && isFirstTime(delayKey)) notes.push({ step: segment.number, ...note });
     }
   }
   return notes;
+}
+
+export function describeDelay(
+  cause: LookingCause,
+  view: ZooKeeperView,
+  messages: ElectionTableMessages,
+): Note | undefined {
+  // The rows of real logs have a time of day, and the label "S1 is ahead of the leader" has no time.
+  if (view.trace.header.source === "log" || cause.ahead.length > 0) return undefined;
+  const reasons = describeReasons(cause, view, messages);
+  if (reasons.length === 0) return undefined;
+  const question = messages.delay.why(cause.afterMs);
+  return { topic: "delay", question, text: messages.sentences([question, ...reasons]) };
 }
 
 function describeReasons(cause: LookingCause, view: ZooKeeperView, { delay }: ElectionTableMessages): string[] {
