@@ -16,9 +16,14 @@ export type PageRenderer = (
 ) => string;
 
 export async function loadPageRenderer(): Promise<PageRenderer> {
-  const [files, { gzipSync }] = await Promise.all([import("./html-page-assets.ts"), import("node:zlib")]);
+  const [files, { crc32, gzipSync }] = await Promise.all([import("./html-page-assets.ts"), import("node:zlib")]);
   const pack = (text: string) => gzipSync(text).toString("base64");
-  return (animations, language, more = {}) => pageHtml({ ...files, pack }, animations, language, more);
+  return (animations, language, more = {}) => {
+    if (more.scenarios) return pageHtml({ ...files, pack }, animations, language, more);
+    // A link names a single run by its checksum, so that the page of another run can tell that the link is not its own.
+    const checksum = crc32(JSON.stringify(more.description ?? animations["en"]?.rows ?? []));
+    return pageHtml({ ...files, pack }, animations, language, { ...more, first: `run-${checksum.toString(16)}` });
+  };
 }
 
 /** Longer JSON data is compressed. */

@@ -11,6 +11,7 @@ import { useStoredText } from "./progress.ts";
 import { Command, QuestionForm } from "./question/form.tsx";
 import { addressOfQuestion, ownQuestion, questionIn } from "./question/question.ts";
 import type { Reading } from "./question/read-question.ts";
+import type { WorkView } from "./selection.ts";
 import { Sheet, type Works } from "./sheet/sheet.tsx";
 
 export interface OwnRun {
@@ -42,8 +43,6 @@ function useLastQuestion(address: Address, own: OwnRun | undefined, onEdit: Prop
     else if (own?.reading && isBlank && last) onEdit(addressOfForm(parseAddress(last)));
   }, [own, address.servers, isBlank]);
 }
-
-export type WorkView = "form" | "sheet";
 
 export function findWorkView({ part, servers }: Address, own: OwnRun | undefined): WorkView | undefined {
   const isRefused = own !== undefined && own.description === undefined;

@@ -53,6 +53,7 @@ export async function run(session) {
   await load(page, session.pageOf("trace", recording));
   session.checkEqual(await page.textContent("hgroup p"), "Only 1 of the 4 elections in the logs", "a page of logs");
   await reportBrokenLinks(session);
+  await nameScenario(session);
   await rememberLanguage(session);
   await openContents(session, page);
   await checkSharedLink(session, page);
@@ -71,6 +72,11 @@ async function reportBrokenLinks(session) {
     "show=3&screen=9": "screen=9",
     "show=3&screen=1&part=exercise": "part=exercise",
     "show=question&servers=10": "servers=10",
+    "show=3&screen=2&part=exercise.": "part=exercise.",
+    "show=3&screen=2&part=exercise)": "part=exercise)",
+    "show=question&servers=5&leader=3&fail=3,5.": "fail=3,5.",
+    "show=question&servers=3&start=in-turn)": "start=in-turn)",
+    "show=question&servers=3&part=sheet.": "part=sheet.",
     "task=nonsense": "task=nonsense",
     "show=99": "show=99",
   };
@@ -83,9 +89,37 @@ async function reportBrokenLinks(session) {
     "show=16",
     "show=lessons",
     "show=question",
+    "show=question&servers=5&leader=3&fail=5,3&part=form",
+    "show=question&servers=3&start=in-turn&part=sheet",
     "show=3&screen=2&part=solution",
   ];
   for (const link of good) session.checkEqual(await readProblem(link), undefined, `#${link}`);
+}
+
+async function nameScenario(session) {
+  const flags = ["simulate", "--servers", "5", "--leader", "3", "--fail", "3"];
+  const own = session.pageOf(...flags);
+  const page = await session.open(`${own}#server=1`);
+  await clickAction(page, "fail");
+  const changed = await readScene(page);
+  await clickAction(page, "share");
+  const shared = new URL(await page.textContent(".link")).hash;
+  const isRefused = async (url) => {
+    await page.goto("about:blank");
+    await load(page, url);
+    return page.isVisible(".broken-link");
+  };
+  const other = session.pageOf(...flags, "--zxid", "9,8,9,8,8");
+  for (const link of [shared, new URL(page.url()).hash]) {
+    session.check(await isRefused(session.playground + link), `the playground follows ${link} of another page`);
+    session.check(await isRefused(other + link), `the page of other zxids follows ${link}`);
+  }
+  const translated = session.pageOf(...flags, "--lang", "zh-CN");
+  const ofOldRelease = shared.replace(/show=[^&]*&/, "");
+  for (const url of [own + shared, own + ofOldRelease, `${translated}${shared}&lang=en`]) {
+    session.check(!(await isRefused(url)), `${url} is refused`);
+    session.checkEqual(await readScene(page), changed, url);
+  }
 }
 
 async function rememberLanguage(session) {
