@@ -98,6 +98,7 @@ export const messages = {
   brokenLink: "This link cannot be followed: the page has nothing for “{field}”, and shows something else.",
 
   // The user's own question.
+  startAgain: "Start again",
   form: {
     title: "Your own question",
     edit: "Edit the question",
@@ -107,6 +108,8 @@ export const messages = {
     roles: { runs: "runs", leads: "leads", leadsAndFails: "leads, then fails", fails: "fails", off: "is down or off" },
     /** Without a leader, an election comes before the failure. */
     failsLater: "starts, then fails",
+    /** With a leader, a server that is down fails in a step of its own, before the others. */
+    failsFirst: "fails first",
     start: "Nobody leads yet. The servers start",
     together: "together",
     inTurn: "in turn, from S1",

@@ -91,6 +91,7 @@ export const messages: PageMessages = {
   skippedChanges: "链接中有无法执行的改动，已跳过。",
   brokenLink: "无法打开这个链接：本页没有与“{field}”对应的内容，下面显示的是别的内容。",
 
+  startAgain: "重新填写",
   form: {
     title: "自己出题",
     edit: "修改题目",
@@ -105,6 +106,7 @@ export const messages: PageMessages = {
       off: "已宕机或未启动",
     },
     failsLater: "启动后宕机",
+    failsFirst: "先宕机",
     start: "还没有 Leader，各服务器",
     together: "同时启动",
     inTurn: "从 S1 起依次启动",

@@ -105,6 +105,7 @@ export function OwnWork({ view, address, engine, own, run, language, messages, o
       onChange={(question) => onEdit({ ...addressOfQuestion(question), part: "form" })}
       onWatch={() => onOpen({ ...form, part: undefined })}
       onFillIn={() => onOpen({ ...form, part: "sheet" })}
+      onStartAgain={() => onOpen(addressOfForm({}))}
     />
   );
 }

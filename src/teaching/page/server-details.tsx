@@ -88,7 +88,7 @@ function ZxidField({
     <form
       onSubmit={(event) => {
         event.preventDefault();
-        setRefusal(onZxid(zxid.trim()));
+        setRefusal(onZxid(zxid.normalize("NFKC").trim()));
       }}
     >
       <label class="quiet">

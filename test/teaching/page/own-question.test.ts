@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { pageMessagesOf } from "../../../src/teaching/html-export/translations.ts";
 import { formatAddress, parseAddress } from "../../../src/teaching/page/address.ts";
 import {
   addressOfQuestion,
@@ -57,8 +58,9 @@ test("random entries give the trace of the shown command, and a remark without f
       const printed = new Set(err.split("\n").filter(Boolean));
       const placed = remarks(language).filter(({ sid }) => sid !== undefined);
       const texts = placed.map(({ text }) => text);
-      // The form repeats a reason next to each field that it concerns.
-      expect(new Set(texts).size).toBe(printed.size);
+      // The form repeats a reason next to each field that it concerns, and goes on after the first refusal.
+      if (description === undefined) expect(new Set(texts).size).toBeGreaterThanOrEqual(printed.size);
+      else expect(new Set(texts).size).toBe(printed.size);
       for (const text of texts) expect(text).not.toMatch(/--|\blist\b|\bwins\b|列表|清單|当选|當選/);
       expect(code).toBe(description === undefined ? 2 : 0);
       if (description !== undefined) expect(engine.run(description, [])?.trace()).toBe(out);
@@ -98,7 +100,7 @@ test.each([
   ["zxid=8,7", "S3 zxid", "the result depends on the zxid of S3; fill it in"],
   ["zxid=8,8,8&epoch=2,,1", "S2 epoch", "the result depends on the epoch of S2; fill it in"],
   ["off=1,2,3", "S3 role", "let at least one server run"],
-  ["leader=1,2&fail=1", "S2 role", "S1 and S2 are set to lead, but only one can"],
+  ["zxid=-,x,7&off=1", "S2 zxid", 'found "x"'],
   ["zxid=8,1a,7", "S2 zxid", "write 0x1a"],
   ["zxid=8,1g,7", "S2 zxid", 'found "1g"'],
   ["epoch=1,1a,1", "S2 epoch", 'found "1a"'],
@@ -117,11 +119,60 @@ test.each([
 test.each([
   ["servers=5&leader=3&fail=3,5&off=1", "(2 of 5); a leader needs 3"],
   ["servers=4&off=1,2", "(2 of 4); a leader needs 3"],
-])("the form %s runs, and says that too few servers keep running", (link, count) => {
-  const { description, remarks } = read(link);
+])("the form %s runs, and only its run says that too few servers keep running", (link, count) => {
+  const { description, remarks, notesOnRun } = read(link);
   expect(description).toBeDefined();
-  expect(remarks("en")).toEqual([{ text: `note: too few servers keep running ${count}` }]);
+  expect(remarks("en")).toEqual([]);
+  expect(notesOnRun("en")).toEqual([{ text: `note: too few servers keep running ${count}` }]);
 });
+
+const listMarks = (question: OwnQuestion) =>
+  engine
+    .readQuestion(question)
+    .remarks("en")
+    .map(({ sid, field }) => `S${sid} ${field}`);
+
+test("exactly the wrong fields are marked, whatever else is wrong", async () => {
+  const wrongZxids = ["x", "1a", "8,9", "-5", "0x1ffffffffffffffff", "99999999999:1"];
+  const wrongEpochs = ["one", "-1", "1.5", "99999999999"];
+  const entry = fc.record({
+    zxid: fc.oneof(fc.constant("8"), fc.constantFrom(...wrongZxids)),
+    epoch: fc.oneof(fc.constant("1"), fc.constantFrom(...wrongEpochs)),
+    role: fc.constantFrom<Entry["role"]>("runs", "leads"),
+  });
+  await fc.assert(
+    fc.property(fc.array(entry, { minLength: 1, maxLength: 5 }), (entries) => {
+      const leaders = entries.filter(({ role }) => role === "leads").length;
+      const wrong = entries.flatMap(({ zxid, epoch, role }, at) => [
+        ...(wrongZxids.includes(zxid) ? [`S${at + 1} zxid`] : []),
+        ...(wrongEpochs.includes(epoch) ? [`S${at + 1} epoch`] : []),
+        ...(role === "leads" && leaders > 1 ? [`S${at + 1} role`] : []),
+      ]);
+      expect(listMarks(enter(entries, false)).sort()).toEqual(wrong.sort());
+    }),
+    { ...sampleRuns(300), seed: 7 },
+  );
+});
+
+test("each empty field on which the result depends is marked", () => {
+  expect(listMarks(questionIn(parseAddress("servers=3&zxid=8")))).toEqual(["S2 zxid", "S3 zxid"]);
+});
+
+test.each(["en", "zh-CN", "zh-TW"] as const)(
+  "in %s, only a server that starts and then fails is pointed to the choice that needs no values",
+  (language) => {
+    const choice = pageMessagesOf(language).form.roles.off;
+    const listAdvised = (link: string) =>
+      read(link)
+        .remarks(language)
+        .map(({ sid, text }) => [sid, text.includes(choice)]);
+    expect(listAdvised("servers=3&zxid=8&fail=3")).toEqual([
+      [2, false],
+      [3, true],
+    ]);
+    expect(read("servers=3&zxid=8,8&off=3").description).toBeDefined();
+  },
+);
 
 test("each row keeps what was entered, whatever the other rows hold, also through the address", async () => {
   const entry = fc.record({

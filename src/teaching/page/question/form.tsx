@@ -1,6 +1,7 @@
 import { Fragment } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import type { PageMessages } from "../../html-export/messages.en.ts";
+import { ActionButton } from "../action-bar.tsx";
 import {
   type Entry,
   leads,
@@ -23,6 +24,7 @@ interface Props {
   readonly onChange: (question: OwnQuestion) => void;
   readonly onWatch: () => void;
   readonly onFillIn: () => void;
+  readonly onStartAgain: () => void;
 }
 
 /** On a phone, a longer zxid does not fit beside the list of roles. */
@@ -38,6 +40,11 @@ export function QuestionForm({ question, reading, remarks, isFromLink, messages,
   const submit = (open: () => void) => (isRefused ? setAttempts(attempts + 1) : open());
   const entries = question.entries.slice(0, question.count);
   const hasLeader = entries.some(leads);
+  const roleLabels = { ...words.roles, ...(hasLeader ? { off: words.failsFirst } : { fails: words.failsLater }) };
+  const startAgain = () => {
+    setAttempts(0);
+    on.onStartAgain();
+  };
   const remarksOn = (sid: number | undefined) => (
     <div id={`remarks-${sid}`} class={isRefused ? "remarks warning" : "remarks"} aria-live="polite">
       {shown.map((remark) => remark.sid === sid && <p key={remark.text}>{remark.text}</p>)}
@@ -72,7 +79,7 @@ export function QuestionForm({ question, reading, remarks, isFromLink, messages,
         >
           {roles.map((role) => (
             <option key={role} value={role}>
-              {role === "fails" && !hasLeader ? words.failsLater : words.roles[role]}
+              {roleLabels[role]}
             </option>
           ))}
         </select>
@@ -132,6 +139,7 @@ export function QuestionForm({ question, reading, remarks, isFromLink, messages,
             </fieldset>
           )}
           {remarksOn(undefined)}
+          <ActionButton action="start-again" label={messages.startAgain} onClick={startAgain} />
         </form>
         <aside>
           {words.help.map((paragraph) => (

@@ -7,6 +7,8 @@ export const messages = {
   allDown: "all servers are down, so there is nothing to run; let at least one server run",
   missingValues: (field: ValueField, sids: readonly number[]) =>
     `the result depends on the ${pluralForm(sids, field, `${field}s`)} of ${servers(sids)}; fill ${pluralForm(sids, "it", "them")} in`,
+  orChooseOff: (reason: string, sid: number) =>
+    `${reason}. If S${sid} is down from the start, choose “is down or off”, which needs no values`,
   bareHex: (zxid: string) => `"${zxid}" is not a zxid; if it is hexadecimal, write 0x${zxid}`,
   point: (zxid: string, epoch: number, counter: number) =>
     `note: ${zxid} is read as write ${counter} of epoch ${epoch}`,

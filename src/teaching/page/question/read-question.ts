@@ -11,6 +11,7 @@ import { flagsToArgv } from "../../../core/scenario/flags/to-flags.ts";
 import type { Cluster } from "../../../core/scenario/model/cluster.ts";
 import { unknownEpoch, unknownZxid } from "../../../core/scenario/model/defaults.ts";
 import type { Description } from "../../../core/scenario/model/description.ts";
+import { normalizeAnyValues } from "../../../core/scenario/normalize/normalize.ts";
 import { serializeCluster } from "../../../core/scenario/normalize/to-json.ts";
 import { planSteps } from "../../../core/scenario/plan/plan-steps.ts";
 import { validateScenario } from "../../../core/scenario/plan/validate-scenario.ts";
@@ -40,6 +41,8 @@ export interface Reading {
   readonly description: unknown;
   /** The reasons for the refusal, or else the notes. */
   remarks(language: Language): Remark[];
+  /** The notes for a user who watches the run. Unlike `remarks`, they may give the result away. */
+  notesOnRun(language: Language): Remark[];
 }
 
 /** Without a place, it concerns the whole question. */
@@ -53,24 +56,27 @@ export function readQuestion({ count, entries: all, isInTurn }: OwnQuestion): Re
   const entries = all
     .slice(0, count)
     .map(({ zxid, epoch, role }) => ({ zxid: toAsciiPunctuation(zxid), epoch: toAsciiPunctuation(epoch), role }));
-  const flags = toFlags(entries, isInTurn);
-  const command = formatShellCommand(["simulate", ...flagsToArgv(flags, {})]);
-  const read = orRefusal(() => {
-    refuseLists(entries);
-    const planned = planSteps(withSidsAsLines(applyFlags(undefined, flags)), {});
-    const cluster = validateScenario(planned, {}, findLeaderBefore);
-    return { cluster, notices: findScenarioNotices(planned, cluster).filter(isValueNotice) };
-  });
-  if (read instanceof InputError) {
-    const remarks = (language: Language) => read.faults.map((error) => describeError(error, entries, language));
-    return { command, description: undefined, remarks };
+  const command = formatShellCommand(["simulate", ...flagsToArgv(toFlags(entries, isInTurn), {})]);
+  const fitsFlags = entries.every((entry) => valueFields.every((field) => isOneValue(field, entry[field])));
+  const read = fitsFlags ? orRefusal(() => readEntries(entries, isInTurn)) : undefined;
+  if (!read || read instanceof InputError) {
+    const ofFields = findWrongFields(entries, isInTurn);
+    const faults = read && ofFields.length === 0 ? read.faults : ofFields;
+    const remarks = (language: Language) => faults.flatMap((error) => describeError(error, entries, language));
+    return { command, description: undefined, remarks, notesOnRun: () => [] };
   }
   const remarks = (language: Language) => [
     ...describePoints(entries, read.cluster, language),
     ...read.notices.map((notice) => describeNotice(notice, entries, language)),
-    ...describeTooFew(entries, read.cluster, language),
   ];
-  return { command, description: serializeCluster(read.cluster), remarks };
+  const notesOnRun = (language: Language) => [...remarks(language), ...describeTooFew(entries, read.cluster, language)];
+  return { command, description: serializeCluster(read.cluster), remarks, notesOnRun };
+}
+
+function readEntries(entries: readonly Entry[], isInTurn: boolean) {
+  const planned = planSteps(withSidsAsLines(applyFlags(undefined, toFlags(entries, isInTurn))), {});
+  const cluster = validateScenario(planned, {}, findLeaderBefore);
+  return { cluster, notices: findScenarioNotices(planned, cluster).filter(isValueNotice) };
 }
 
 function toFlags(entries: readonly Entry[], isInTurn: boolean): ScenarioFlags {
@@ -101,17 +107,42 @@ function listValues(entries: readonly Entry[], field: ValueField): string | unde
 }
 
 /** In a flag, a field such as "8, 7" would give a value to the next server. */
-function refuseLists(entries: readonly Entry[]): void {
-  const faults = entries.flatMap((entry, at) =>
-    valueFields.flatMap((field): LocatedError[] => {
-      const text = entry[field];
-      const values = unlessRefused(() => parseFlags({ [field]: text })[field]);
-      if (text === "" || (values?.length === 1 && !/[,=]/.test(text))) return [];
-      const expected = field === "zxid" ? "zxid" : "anyInteger";
-      return [{ path: `--${field}`, line: at + 1, fault: ["expected", [expected], ["written", quote(text)]] }];
-    }),
+function isOneValue(field: ValueField, text: string): boolean {
+  const values = unlessRefused(() => parseFlags({ [field]: text })[field]);
+  return text === "" || (values?.length === 1 && !/[,=]/.test(text));
+}
+
+/** In `simulate`, one fault can hide another. So each value is read among zeros, and the roles without any values. */
+function findWrongFields(entries: readonly Entry[], isInTurn: boolean): LocatedError[] {
+  const ofValues = entries.flatMap((_, at) =>
+    valueFields.flatMap((field) =>
+      findValueFaults(entries, at, field).map((fault) => ({ path: `--${field}`, line: at + 1, fault })),
+    ),
   );
-  if (faults.length > 0) throw new InputError(faults);
+  const withoutValues = entries.map(({ role }) => ({ zxid: "", epoch: "", role }));
+  return [...ofValues, ...listFaults(() => readEntries(withoutValues, isInTurn))];
+}
+
+function findValueFaults(entries: readonly Entry[], at: number, field: ValueField): LocatedError["fault"][] {
+  const text = entries[at]?.[field] ?? "";
+  if (text === "") return [];
+  const expected = field === "zxid" ? "zxid" : "anyInteger";
+  if (!isOneValue(field, text)) return [["expected", [expected], ["written", quote(text)]]];
+  const flags = {
+    servers: String(entries.length),
+    [field]: entries
+      .map(() => "0")
+      .with(at, text)
+      .join(),
+  };
+  return listFaults(() => normalizeAnyValues(planSteps(applyFlags(undefined, flags), {}), {})).map(
+    ({ fault }) => fault,
+  );
+}
+
+function listFaults(read: () => unknown): readonly LocatedError[] {
+  const result = orRefusal(read);
+  return result instanceof InputError ? result.faults : [];
 }
 
 /** An error names only its flag. The form has a line for each server, so an error's line tells the server. */
@@ -124,22 +155,30 @@ function withSidsAsLines(description: Description): Description {
   return { ...description, place };
 }
 
-function describeError(error: LocatedError, entries: readonly Entry[], language: Language): Remark {
-  const { path, line } = error;
+/** The reason stands next to each field that it concerns. */
+function describeError(error: LocatedError, entries: readonly Entry[], language: Language): Remark[] {
+  const { path, line, fault } = error;
+  const messages = messagesOf(language);
+  const leaders = sidsWhere(entries, leads);
+  if (fault[0] === "guessDecides") {
+    const { field, sids } = fault[1];
+    const startingToFail = leaders.length === 0 ? sidsWhere(entries, fails) : [];
+    const reason = messages.missingValues(field, sids);
+    const wordFor = (sid: number) => (startingToFail.includes(sid) ? messages.orChooseOff(reason, sid) : reason);
+    return sids.map((sid) => ({ text: wordFor(sid), sid, field }));
+  }
+  if (path === "--leader" && leaders.length > 1)
+    return leaders.map((sid) => ({ text: messages.severalLeaders(leaders), sid, field: "role" }));
   const text = wordError(error, entries, language);
-  const field = valueFields.find((name) => path === `--${name}`);
-  if (line !== undefined) return { text, sid: line, field };
+  if (line !== undefined) return [{ text, sid: line, field: valueFields.find((name) => path === `--${name}`) }];
   const hasRole = { "--leader": leads, "--fail": fails, "--down": isOff }[path ?? ""];
-  return { text, sid: hasRole && sidsWhere(entries, hasRole).at(-1), field: "role" };
+  return [{ text, sid: hasRole && sidsWhere(entries, hasRole).at(-1), field: "role" }];
 }
 
 function wordError({ path, line, fault }: LocatedError, entries: readonly Entry[], language: Language): string {
   const messages = messagesOf(language);
-  const leaders = sidsWhere(entries, leads);
   const zxid = entries[(line ?? 0) - 1]?.zxid ?? "";
-  if (fault[0] === "guessDecides") return messages.missingValues(fault[1].field, fault[1].sids);
   if (fault[0] === "allDown") return messages.allDown;
-  if (path === "--leader" && leaders.length > 1) return messages.severalLeaders(leaders);
   if (path === "--zxid" && fault[0] === "expected" && /^[\da-f]{1,16}$/i.test(zxid)) return messages.bareHex(zxid);
   return formatErrorCode(fault, errorMessagesOf(language));
 }

@@ -2,6 +2,7 @@
 import { useLayoutEffect, useState } from "preact/hooks";
 import { emWidth } from "../../../core/render/picture/svg.ts";
 import type { PageMessages } from "../../html-export/messages.en.ts";
+import { ActionButton } from "../action-bar.tsx";
 import { fillIn, keepVotesWhole } from "../text.ts";
 import type { WordedMark, WordedRow, WordedSheet } from "./word-sheet.ts";
 
@@ -31,7 +32,7 @@ const untouched: Work = { written: [], corrected: [] };
 
 export function Sheet({ sheet, works, messages, ...on }: Props) {
   const words = messages.sheet;
-  const [lastCheck, setLastCheck] = useState<{ readonly firstRow: number } | undefined>(undefined);
+  const [focusFrom, setFocusFrom] = useState<{ readonly firstRow: number } | undefined>(undefined);
   const allRows = (sheet?.rows ?? []).map((row, index) => {
     const work = works[index] ?? untouched;
     const gaps = row.cells.filter((cell) => "gap" in cell).length;
@@ -44,14 +45,18 @@ export function Sheet({ sheet, works, messages, ...on }: Props) {
   const open = rows.filter(({ gaps, marks }) => marks.filter(({ verdict }) => verdict === "right").length < gaps);
   const count = allRows.reduce((sum, { gaps }) => sum + gaps, 0);
   const right = count - rows.reduce((sum, { work }) => sum + work.corrected.length, 0);
-  useLayoutEffect(() => lastCheck && focusNextGap(lastCheck.firstRow), [lastCheck]);
+  useLayoutEffect(() => focusFrom && focusNextGap(focusFrom.firstRow), [focusFrom]);
 
   /** Marks each row that has a new answer. Without one, it shows what is still missing. */
   const check = () => {
     const changed = open.filter(({ work }) => work.written.some((text, at) => text !== (work.checked?.[at] ?? "")));
     const due = changed.length > 0 ? changed : open.slice(0, 1);
     on.onWork({ ...works, ...Object.fromEntries(due.map(({ row, index, work }) => [index, checkRow(row, work)])) });
-    setLastCheck({ firstRow: due[0]?.index ?? 0 });
+    setFocusFrom({ firstRow: due[0]?.index ?? 0 });
+  };
+  const startAgain = () => {
+    on.onWork({});
+    setFocusFrom({ firstRow: 0 });
   };
   /** Enter goes to the row's next gap that is empty or was wrong, and checks after the last. */
   const onKeyDown = (event: KeyboardEvent) => {
@@ -99,6 +104,12 @@ export function Sheet({ sheet, works, messages, ...on }: Props) {
             <p class="total" role="status" tabIndex={-1}>
               {open.length === 0 && fillIn(right === count ? words.allRight : words.corrected, { right, count })}
             </p>
+            <ActionButton
+              action="start-again"
+              label={messages.startAgain}
+              isDisabled={Object.keys(works).length === 0}
+              onClick={startAgain}
+            />
           </>
         )}
       </main>

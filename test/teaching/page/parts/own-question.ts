@@ -8,9 +8,13 @@ export async function run(session: Session) {
   await correctQuestion(session);
   await passOverLeader(session);
   await readAdvice(session);
+  await markAllAndStartAgain(session);
+  await labelOffServer(session);
+  await typeFullWidthZxid(session);
   await keepLastQuestion(session);
   await fitPhone(session);
   await showLongZxids(session);
+  await measureZxidField(session);
   return "a question is entered, corrected, run, changed and shared, also on a phone";
 }
 
@@ -111,9 +115,91 @@ async function readAdvice(session: Session) {
   await page.waitForSelector("#remarks-2 :text('write 0x1a')");
   await page.fill("[name=zxid-2]", "0x1a");
   await page.waitForSelector("#remarks-3 :text('write 5 of epoch 7')");
-  await page.waitForSelector(".remarks :text('too few servers keep running (1 of 3)')");
+  session.check(!(await page.isVisible(":text('too few')")), "the form answers the sheet");
   await page.click("footer .next");
+  await page.waitForSelector(".actions :text('too few servers keep running (1 of 3)')");
   session.checkEqual(await readEnd(page), [], "the leaders of too few servers");
+}
+
+async function markAllAndStartAgain(session: Session) {
+  const link = "show=question&servers=3&zxid=x,8,99999999999:1&epoch=1,-1,1&leader=1,2";
+  const page: Page = await session.open(`${session.playground}#${link}`);
+  const readMarked = () =>
+    page.$$eval("[aria-invalid=true]", (fields) => fields.map((one) => one.getAttribute("name")));
+  session.checkEqual(await readMarked(), ["zxid-1", "role-1", "epoch-2", "role-2", "zxid-3"], "the wrong fields");
+  const readValues = () =>
+    page.$$eval(".entries [name]", (fields) => fields.map((one) => (one as HTMLInputElement).value));
+  const entered = await readValues();
+  const blank = Array(5).fill(["", "", "runs"]).flat();
+  await page.getByRole("button", { name: "Start again" }).click();
+  session.checkEqual(await readValues(), blank, "the form after Start again");
+  await page.fill("[name=zxid-1]", "8");
+  session.checkEqual(await readMarked(), [], "the wrong fields of a half-typed new question");
+  await page.goBack();
+  session.checkEqual(await readValues(), entered, "the form after Start again and Back");
+
+  await load(page, `${session.playground}#show=question&servers=3&part=sheet`);
+  const gap = page.locator(".gap input").first();
+  await gap.fill("9, 9");
+  await clickAction(page, "check");
+  await page.waitForSelector(".marks p");
+  await page.getByRole("button", { name: "Start again" }).click();
+  session.check(await page.isVisible(".gap :focus"), "no gap has the focus after Start again");
+  await page.reload();
+  session.checkEqual([await gap.inputValue(), await page.locator(".marks p").count()], ["", 0], "the emptied sheet");
+}
+
+async function labelOffServer(session: Session) {
+  const page: Page = await session.open(`${session.playground}#show=question&servers=3&zxid=8,8&fail=3`);
+  const readLabel = () => page.textContent("[name=role-3] :checked");
+  await page.waitForSelector("#remarks-3 :text('choose “is down or off”')");
+  await page.selectOption("[name=role-3]", "is down or off");
+  await page.waitForSelector("#remarks-3 p", { state: "detached" });
+  await page.selectOption("[name=role-1]", "leads");
+  session.checkEqual(await readLabel(), "fails first", "the label of a server that is down, beside a leader");
+  await page.click("footer .next");
+  await page.waitForSelector(".server");
+  await page.click("footer .next");
+  session.check((await readScene(page)).caption.startsWith("S3 fails"), "the server does not fail first");
+}
+
+async function typeFullWidthZxid(session: Session) {
+  for (const [typed, change] of [
+    ["９", "zxid-1-9"],
+    ["０：９　", "zxid-1-0:9"],
+  ]) {
+    const page: Page = await session.open(`${session.playground}#show=question&servers=3&server=1`);
+    await page.getByLabel("Initial zxid").fill(typed);
+    await page.keyboard.press("Enter");
+    await page.waitForURL((url) => url.hash.includes(`changes=${change}&`));
+    await page.click("h1");
+    session.checkEqual(await readEnd(page), ["S1"], `the leader with the zxid ${typed}`);
+  }
+}
+
+async function measureZxidField(session: Session) {
+  const page: Page = await session.newPage();
+  const windows = [
+    { width: 320, text: "100%" },
+    { width: 360, text: "100%" },
+    { width: 375, text: "100%" },
+    { width: 320, text: "150%" },
+    { width: 390, text: "125%" },
+    { width: 900, text: "200%" },
+  ];
+  for (const language of ["en", "zh-CN"]) {
+    await load(page, `${session.playground}#show=question&servers=3&zxid=1234&leader=1&part=form&lang=${language}`);
+    for (const { width, text } of windows) {
+      await page.setViewportSize({ width, height: 700 });
+      await page.evaluate((size) => document.documentElement.style.setProperty("font-size", size), text);
+      const measure = (name: string) =>
+        page.$eval(`[name=${name}]`, (input) => ({ room: input.clientWidth, needed: input.scrollWidth }));
+      const [zxid, epoch] = [await measure("zxid-1"), await measure("epoch-1")];
+      const where = `at ${width} px with text of ${text} in ${language}`;
+      session.check(zxid.room >= zxid.needed, `1234 needs ${zxid.needed} px, but has ${zxid.room} ${where}`);
+      session.check(zxid.room >= epoch.room, `the zxid has ${zxid.room} px and the epoch ${epoch.room} ${where}`);
+    }
+  }
 }
 
 async function keepLastQuestion(session: Session) {
@@ -135,7 +221,7 @@ async function keepLastQuestion(session: Session) {
 
 async function showLongZxids(session: Session) {
   const page: Page = await session.open(`${session.playground}#show=question&servers=3&zxid=0x100000008&part=form`);
-  for (const width of [360, 640, 900]) {
+  for (const width of [320, 360, 640, 900]) {
     await page.setViewportSize({ width, height: 700 });
     const isCut = await page.$eval("[name=zxid-1]", (input) => input.scrollWidth > input.clientWidth);
     session.check(!isCut, `0x100000008 is cut off at ${width} px`);
