@@ -10,14 +10,20 @@ const distinctZxids = 3;
 
 interface Drawn {
   readonly flags: ScenarioFlags;
-  readonly size: number;
+  /** Each server's vote for itself, whether it runs or not. */
+  readonly all: readonly Vote[];
   /** The servers that run in the end. */
   readonly votes: readonly Vote[];
 }
 
+/** An election in one step: no server starts late, and up to half of the servers, rounded up, are missing. */
+interface OneStep {
+  readonly size: number | undefined;
+}
+
 /** For the quiz: either a leader crash, or a start-up in which one server may be late. */
 export function generateRandomElection(seed: number): ScenarioFlags {
-  return drawElection(createSeededRandom(seed), undefined).flags;
+  return drawPossibleElection(createSeededRandom(seed), undefined).flags;
 }
 
 /** With more servers, a sheet is tedious. */
@@ -31,9 +37,9 @@ export function drawOneElection(seed: number, size?: number): ScenarioFlags {
   const next = createSeededRandom(seed);
   const lesson = lessons[seed % lessons.length] ?? "zxid";
   for (;;) {
-    const drawn = drawElection(next, { size });
-    const hasQuorum = drawn.votes.length >= majorityOf(drawn.size);
-    const isEvenOrFixed = drawn.size % 2 === 0 || size !== undefined;
+    const drawn = drawPossibleElection(next, { size });
+    const hasQuorum = drawn.votes.length >= majorityOf(drawn.all.length);
+    const isEvenOrFixed = drawn.all.length % 2 === 0 || size !== undefined;
     // At least half of an even ensemble runs, so this task catches the belief that half is enough.
     if (lesson === "no-quorum" && !hasQuorum && isEvenOrFixed) return drawn.flags;
     if (lesson === "even" && hasQuorum && isEvenOrFixed) return drawn.flags;
@@ -53,8 +59,29 @@ function findNeededRule(votes: readonly Vote[]): "epoch" | "zxid" | "hex" | "sid
   return behind.some((vote) => hasHigherSid(vote, best)) ? "zxid" : undefined;
 }
 
-/** With `one`, no server starts late, and up to half of the servers, rounded up, are missing. */
-function drawElection(next: () => number, one: { readonly size: number | undefined } | undefined): Drawn {
+function drawPossibleElection(next: () => number, one: OneStep | undefined): Drawn {
+  for (;;) {
+    const drawn = drawElection(next, one);
+    if (canHappen(drawn.all)) return drawn;
+  }
+}
+
+/**
+ * The newest epoch had a leader, and each server that joined the epoch began with that leader's last write.
+ * A quorum was not ahead of that leader, and the leader made no new write before a quorum had joined.
+ */
+function canHappen(servers: readonly Vote[]): boolean {
+  const quorum = majorityOf(servers.length);
+  const newest = Math.max(...servers.map(({ peerEpoch }) => peerEpoch));
+  const joined = servers.filter(({ peerEpoch }) => peerEpoch === newest);
+  if (joined.length >= quorum) return true;
+  const leaderZxid = joined[0]?.zxid ?? 0n;
+  const hasWritten = joined.some(({ zxid }) => zxid !== leaderZxid);
+  const notAhead = servers.filter(({ zxid }) => zxid <= leaderZxid);
+  return !hasWritten && notAhead.length >= quorum;
+}
+
+function drawElection(next: () => number, one: OneStep | undefined): Drawn {
   const randomBelow = (limit: number) => Math.floor(next() * limit);
   const pickOne = <Item>(items: readonly Item[]) => items[randomBelow(items.length)] as Item;
   const shuffled = (sids: readonly number[]) =>
@@ -82,7 +109,7 @@ function drawElection(next: () => number, one: { readonly size: number | undefin
     const failed = [leader, ...others.slice(0, alsoFailed)].sort((a, b) => a - b);
     const steps = [{ flag: "fail", text: failed.join() }] as const;
     const flags = { servers, zxid: zxids.join(), epoch: "1", leader: String(leader), steps };
-    return { flags, size: count, votes: listVotes(others.slice(alsoFailed)) };
+    return { flags, all: listVotes(sids), votes: listVotes(others.slice(alsoFailed)) };
   }
   const epochs = hasEpochs ? sids.map(() => 1 + randomBelow(2)) : [1];
   const order = shuffled(sids);
@@ -91,5 +118,5 @@ function drawElection(next: () => number, one: { readonly size: number | undefin
   const together = order.slice(0, count - late.length - missing).sort((a, b) => a - b);
   const steps = [{ flag: "start", text: [together.join("+"), ...late].join() }] as const;
   const flags = { servers, zxid: zxids.join(), epoch: epochs.join(), steps };
-  return { flags, size: count, votes: listVotes([...together, ...late], epochs) };
+  return { flags, all: listVotes(sids, epochs), votes: listVotes([...together, ...late], epochs) };
 }

@@ -1,8 +1,10 @@
 import { expect, test } from "vitest";
+import type { ScenarioFlags } from "../../src/core/scenario/flags/parse-flags.ts";
 import { flagsToArgv } from "../../src/core/scenario/flags/to-flags.ts";
 import { drawOneElection, generateRandomElection } from "../../src/teaching/random-election.ts";
 import { run } from "../cli/fake-io.ts";
 import { sample } from "../support/tiers.ts";
+import { listBrokenLaws } from "./possible-past.ts";
 
 async function describeDraw(seed: number, size?: number): Promise<{ size: number; lessons: string[] }> {
   const { out, err } = await run(["simulate", ...flagsToArgv(drawOneElection(seed, size), {}), "--json"]);
@@ -14,8 +16,18 @@ async function describeDraw(seed: number, size?: number): Promise<{ size: number
   const { servers, steps } = lines[0].cluster;
   expect(steps).toHaveLength(1);
   const { leader } = lines.at(-1);
-  const toLeader = lines.filter(({ type, vote, by }) => type === "vote" && by !== "initial" && vote.leader === leader);
-  return { size: servers.length, lessons: leader === null ? ["no quorum"] : toLeader.map(({ by }) => by) };
+  if (leader === null) return { size: servers.length, lessons: ["no quorum"] };
+
+  const votes = lines.filter(({ type, by }) => type === "vote" && by === "initial").map(({ vote }) => vote);
+  const winner = votes.find((vote) => vote.leader === leader);
+  const lessons: string[] = [];
+  for (const loser of votes.filter((vote) => vote !== winner)) {
+    const hasSameEpoch = loser.peerEpoch === winner.peerEpoch;
+    if (BigInt(loser.zxid) > BigInt(winner.zxid)) lessons.push("peerEpoch");
+    else if (hasSameEpoch && loser.zxid === winner.zxid) lessons.push("sid");
+    else if (hasSameEpoch && loser.leader > leader) lessons.push("zxid");
+  }
+  return { size: servers.length, lessons };
 }
 
 const tenFrom = (first: number) => Array.from({ length: 10 }, (_, at) => first + at);
@@ -71,6 +83,23 @@ test.each([
   [29, "--servers 4 --zxid 63,64,64,63 --epoch 1 --leader 2 --fail 2,4"],
 ])("the seed %i keeps its task, because a teacher prints the key by its seed", (seed, flags) => {
   expect(flagsToArgv(drawOneElection(seed), {}).join(" ")).toBe(flags);
+});
+
+test.each<[string, (seed: number) => ScenarioFlags]>([
+  ["quiz", generateRandomElection],
+  ["task", drawOneElection],
+  ["task of five servers", (seed) => drawOneElection(seed, 5)],
+  ["task of eight servers", (seed) => drawOneElection(seed, 8)],
+])("each drawn %s begins in a state that can happen", (_, draw) => {
+  let withTwoEpochs = 0;
+  for (let seed = 0; seed < 300; seed++) {
+    const { zxid = "", epoch = "", leader } = draw(seed);
+    const epochs = epoch.split(",").map(Number);
+    const servers = zxid.split(",").map((zxid, at) => ({ sid: at + 1, zxid, epoch: epochs[at] ?? Number(epoch) }));
+    expect(listBrokenLaws(servers, Number(leader)), `seed ${seed}`).toEqual([]);
+    if (new Set(epochs).size > 1) withTwoEpochs++;
+  }
+  expect(withTwoEpochs).toBeGreaterThan(20);
 });
 
 test("a class of thirty gets thirty elections", () => {
