@@ -145,3 +145,16 @@ test("compare of several data directories suggests explain, with all of them", a
   const { code, err } = await runIn("fixtures/disks/one-wiped", ["compare", "zk1", "zk2", "zk3"]);
   expect([code, linesOf(err)]).toEqual([2, [expect.stringMatching(/run: zk-elect explain zk1 zk2 zk3$/)]]);
 });
+
+test.each(["why an odd number of servers?", "why an odd number of servers", "为什么是奇数台？"])(
+  "explain points to rules for the question %s",
+  async (question) => {
+    const { code, err } = await run(["explain", question]);
+    expect([code, err]).toEqual([2, expect.stringContaining(`run: zk-elect rules '${question}'`)]);
+    expect((await run(["rules", question])).out).toContain("Four servers survive only one failure");
+  },
+);
+
+test("explain points to the flags for a sentence that asks nothing", async () => {
+  expect((await run(["explain", "my cluster has lots of trouble today"])).err).toContain("with flags");
+});
