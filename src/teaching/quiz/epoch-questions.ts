@@ -1,4 +1,4 @@
-import type { DecideEvent, ReceiveEvent, StateEvent, VoteEvent } from "../../core/trace/format/events.ts";
+import type { DecideEvent, ReceiveEvent, StateEvent, TallyEvent, VoteEvent } from "../../core/trace/format/events.ts";
 import type { ZooKeeperView } from "../../core/trace/trace-view.ts";
 import { buildChoices, type ClockQuestion, type EpochQuestion } from "./questions.ts";
 
@@ -29,6 +29,7 @@ interface LookingServer {
   changes: number;
   clock: number;
   newer: ClockQuestion["newer"];
+  hasQuorum: boolean;
   lastVoteIndex: number;
 }
 
@@ -39,13 +40,21 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
     if (event.type === "state") begin(event, index);
     if (event.type === "vote" && event.by !== "initial") change(event, index);
     if (event.type === "receive" && event.by === "electionEpoch" && event.outcome !== "replied") hear(event);
+    if (event.type === "tally") count(event);
     if (event.type === "decide" && event.via === "quorum") ask(event, index);
   });
   return questions;
 
   function begin({ sid, to, electionEpoch: clock }: StateEvent, lastVoteIndex: number): void {
     if (to === "LOOKING")
-      lookingServers.set(sid, { previousElectionEpoch: clock - 1, changes: 0, clock, newer: undefined, lastVoteIndex });
+      lookingServers.set(sid, {
+        previousElectionEpoch: clock - 1,
+        changes: 0,
+        clock,
+        newer: undefined,
+        hasQuorum: false,
+        lastVoteIndex,
+      });
     else lookingServers.delete(sid);
   }
 
@@ -54,12 +63,21 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
     if (!looking) return;
     looking.clock = electionEpoch;
     looking.changes++;
+    looking.hasQuorum = false;
     looking.lastVoteIndex = index;
   }
 
   function hear({ sid, from, electionEpoch }: ReceiveEvent): void {
     const looking = lookingServers.get(sid);
-    if (looking) looking.newer = { sid: from, electionEpoch };
+    if (!looking) return;
+    // In the final wait, the answer depends on whether the vote is better, and the question does not show the vote.
+    if (looking.hasQuorum) lookingServers.delete(sid);
+    else looking.newer = { sid: from, electionEpoch };
+  }
+
+  function count({ sid, quorum }: TallyEvent): void {
+    const looking = lookingServers.get(sid);
+    if (looking) looking.hasQuorum = quorum;
   }
 
   function ask({ sid }: DecideEvent, before: number): void {

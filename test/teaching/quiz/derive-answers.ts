@@ -27,7 +27,8 @@ export function deriveAnswer(question: Question, reading: ReferenceModel): unkno
       if (!isQuorum(reading.cluster, tally.supporters)) return "too early";
       const waited = decide.t - tally.t;
       if (reading.server(question.sid, counted).state !== "LOOKING" || waited < reading.finalizeWait) return "at-once";
-      return waited === question.waitMs ? "after-wait" : waited;
+      // Other votes restart the timer, which may add a few ms.
+      return question.waitMs === reading.finalizeWait && waited <= 1.1 * question.waitMs ? "after-wait" : waited;
     }
     case "epoch":
       return 1 + Math.max(...acceptedBefore(reading, last, eventAt(reading, last, "epoch").heard ?? []));
