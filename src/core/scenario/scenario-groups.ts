@@ -44,6 +44,8 @@ export const scenarioGroups = [
       "leader-fails-after-commit",
       "leader-fails-before-commit",
       "leader-fails-while-committing",
+      "acknowledged-write-survives",
+      "minority-write-survives",
       "deposed-leader-late",
       "far-behind",
       "empty-disks",

@@ -8,6 +8,7 @@ import { zookeeperScenarios } from "../scenario/zookeeper-scenarios.ts";
 describe("built-in scenarios", () => {
   test("the list of ZooKeeper scenarios is complete", () => {
     expect(zookeeperScenarios.map(({ name }) => name)).toEqual([
+      "acknowledged-write-survives",
       "better-vote-in-time",
       "deposed-leader",
       "deposed-leader-late",
@@ -28,6 +29,7 @@ describe("built-in scenarios", () => {
       "leader-fails-after-commit",
       "leader-fails-before-commit",
       "leader-fails-while-committing",
+      "minority-write-survives",
       "no-quorum",
       "observer",
       "old-epoch-loses",

@@ -98,6 +98,7 @@ const scenarios = [
   { servers: 3, leader: 1, steps: [{ fail: [3] }, { restart: [3] }, { fail: [2] }, { restart: [2] }] },
   { servers: { 1: "1:2", 2: 0, 3: 0 }, steps: [{ start: [2, 3] }, { write: 5 }, { start: [1] }] },
   { servers: { 1: { zxid: "2:1", epoch: 1 }, 2: 0, 3: 0 } },
+  { servers: { 1: "1:900", 2: "2:1", 3: "1:950" } },
   { servers: { 1: 5, 2: 6, 3: 7, 4: 8, 5: 9 } },
   { servers: 3, leader: 3, steps: [{ write: { n: 1, reach: [] } }, { partition: [[1], [2], [3]], for: 100 }] },
   { servers: 3, network: { latency: [1, 600], seed: 53 }, steps: [{ start: [1, 2, 3], for: 3000 }] },

@@ -78,7 +78,7 @@ const losses: Record<LossReason, readonly [sid: number, run: Run, wrong: LossRea
   added: [2, grown, "down"],
   promoted: [4, withPromotion, "added"],
   weight: [3, run({ servers: weighted(1, 1, 0) }), "observer"],
-  peerEpoch: [1, named("epoch-beats-zxid"), "zxid"],
+  peerEpoch: [3, named("epoch-beats-zxid"), "zxid"],
   zxid: [4, named("five-server-restart"), "sid"],
   sid: [1, run({ servers: 3 }), "zxid"],
   late: [5, named("late-joiner"), "uncounted"],

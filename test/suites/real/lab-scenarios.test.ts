@@ -56,7 +56,7 @@ test.each<[string, number, Record<number, string>]>([
 
 test("two labs run at once", async () => {
   await Promise.all([
-    checkScenario("epoch-beats-zxid", 2, { 1: "0x100000384", 2: "0x200000001", 3: "0x1000003b6" }),
+    checkScenario("epoch-beats-zxid", 2, { 2: "0x200000001", 3: "0x1000003b6" }),
     checkScenario("three-server-leader-fails", 1, { 1: "0x10000007b", 3: "0x10000007a" }),
   ]);
 });

@@ -67,7 +67,7 @@ test("writes that a quorum may have had before the run are not called uncommitte
 test("a deletion says that clients were told, if they were", () => {
   expect(storyOf(scenesOf("empty-disks"), 1).at(-1)).toEqual([
     "1-7x 8x",
-    "S1 deletes the writes with zxids 1 to 8, because leader S3 lacks them. Clients had been told that they succeeded.",
+    "S1 deletes the writes with zxids 1:1 to 1:8, because leader S3 lacks them. Clients had been told that they succeeded.",
   ]);
 });
 

@@ -185,7 +185,7 @@ test("a question whose answer is a snapshot says that the leader's log is too sh
 
 test.each([
   ["--servers 3 --zxid 1:5,2:0,2:0", "S1 has zxid 1:5, and S3 has zxid 2:0."],
-  ["empty-disks", "S1 has zxid 8, and S3 has no writes."],
+  ["empty-disks", "S1 has zxid 1:8, and S3 has no writes."],
 ])("a zxid that no write has is not called the leader's last write: %s", async (flags, sentence) => {
   expect(await print(`quiz ${flags} --json`)).toContain(sentence);
 });

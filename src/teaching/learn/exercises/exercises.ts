@@ -21,20 +21,20 @@ export interface Exercise {
 /** By the screen that each follows. */
 const exercises = {
   noMajority: {
-    setup: { servers: "5", leader: "5" },
+    setup: { servers: "5", epoch: "1", leader: "5" },
     goal: { leader: null },
     allowed: ["fail"],
     spared: 5,
     solution: [fail("1"), fail("2"), fail("3")],
   },
   newerData: {
-    setup: { servers: "5", zxid: "7,8,7,9,8", steps: [start("2")] },
+    setup: { servers: "5", zxid: "7,8,7,9,8", epoch: "1", steps: [start("2")] },
     goal: { leader: 2 },
     allowed: ["start"],
     solution: [start("1"), start("3")],
   },
   whenElections: {
-    setup: { servers: "3", zxid: "8", leader: "1" },
+    setup: { servers: "3", zxid: "8", epoch: "1", leader: "1" },
     goal: { leader: 3 },
     allowed: ["fail", "start"],
     spared: 1,
@@ -47,7 +47,7 @@ const exercises = {
     solution: [start("2"), start("4"), start("3"), start("5")],
   },
   observers: {
-    setup: { servers: "5", observers: "4,5", leader: "3" },
+    setup: { servers: "5", observers: "4,5", epoch: "1", leader: "3" },
     goal: { leader: 3 },
     allowed: ["fail"],
     solution: [fail("4"), fail("5"), fail("1")],
@@ -59,7 +59,7 @@ const exercises = {
     solution: [fail("3"), fail("2"), start("3")],
   },
   tooLate: {
-    setup: { servers: "5", zxid: "8,8,9,8,9", steps: [start("4")] },
+    setup: { servers: "5", zxid: "8,8,9,8,9", epoch: "1", steps: [start("4")] },
     goal: { leader: 4 },
     allowed: ["start"],
     solution: [start("1"), start("2"), start("3"), start("5")],
@@ -77,13 +77,13 @@ const exercises = {
     solution: [write(1), fail("3"), start("2")],
   },
   splitBrain: {
-    setup: { servers: "5", leader: "5" },
+    setup: { servers: "5", epoch: "1", leader: "5" },
     goal: { leader: 3 },
     allowed: ["partition"],
     solution: [partition("1,2,3/4,5")],
   },
   consistencyFirst: {
-    setup: { servers: "5", leader: "5" },
+    setup: { servers: "5", epoch: "1", leader: "5" },
     goal: { leader: null },
     allowed: ["fail", "partition"],
     solution: [fail("1"), partition("1,2,3/4,5")],

@@ -96,8 +96,8 @@ sampleEach([
   ["three-server-same-zxid", 1, "1.zxid=124: not [] 2"],
   ["three-server-leader-fails", 3, "3.zxid=123: not [] 1"],
   ["late-joiner", 5, "start=1+2+3+4+5: not [] 4"],
-  // With epoch 2, the zxid 1:900 still loses to 2:1. If S1 has joined epoch 3, no write after 1:900 was committed.
-  ["epoch-beats-zxid", 1, "1.epoch=3: not [1.epoch=2] 2"],
+  // With epoch 2, the zxid 1:950 still loses to 2:1.
+  ["epoch-beats-zxid", 3, "3.epoch=3: not [3.epoch=2] 2"],
   ["observer", 4, "4.role=participant: not [] 2"],
   ["hierarchical-groups", 9, "9.up 9.weight=1: not [9.weight=1] 5, [9.up] 5"],
   // Two servers are up and three are needed. The third would win by its sid.

@@ -74,7 +74,7 @@ export class ZabCheck {
   #t = 0;
 
   constructor({ cluster, past }: Header, { committed, consistent = true }: Options = {}) {
-    this.#accounts = buildServerModels(cluster);
+    this.#accounts = buildServerModels(cluster, past);
     if (past?.accepted) for (const sid of past.accepted.sids) this.#account(sid).acceptedEpoch = past.accepted.epoch;
     this.#voters = cluster.servers
       .filter(({ role }) => role === "participant")

@@ -1,14 +1,24 @@
 /** Computes the data that a scenario's servers have before the first step. */
-import type { TraceCluster, TraceServer } from "../../../../src/core/trace/format/events.ts";
+import type { Past, TraceCluster, TraceServer } from "../../../../src/core/trace/format/events.ts";
 import { counterOf, highest, ServerModel, upTo } from "./server-model.ts";
 
 /**
  * Returns the model of each server's initial data. Servers without an explicit log share one history, in which a zxid
  * stands for all transactions of its epoch up to it. An explicit log replaces that history from its first entry on.
+ * A server with a zxid of a later epoch lacks the transactions that this epoch began without.
  */
-export function buildServerModels({ servers }: TraceCluster): Map<number, ServerModel> {
+export function buildServerModels({ servers }: TraceCluster, past?: Past): Map<number, ServerModel> {
   const shared = ascending(servers.flatMap(({ log, zxid }) => (log ? [] : upTo(zxid))));
-  return new Map(servers.map((server) => [server.sid, buildServerModel(server, shared)]));
+  const isDropped = (txn: bigint, { zxid }: TraceServer) =>
+    past?.beginnings.some(({ epoch, after }) => {
+      const start = BigInt(epoch) << 32n;
+      return after < txn && txn < start && start <= zxid;
+    });
+  const models = servers.map((server) => {
+    const kept = shared.filter((txn) => !isDropped(txn, server));
+    return [server.sid, buildServerModel(server, kept)] as const;
+  });
+  return new Map(models);
 }
 
 function buildServerModel(server: TraceServer, shared: readonly bigint[]): ServerModel {

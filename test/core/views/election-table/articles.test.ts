@@ -77,13 +77,13 @@ const examples: readonly Example[] = [
   },
   {
     name: "epoch-beats-zxid",
-    flags: "--zxid 1:900,2:1,1:950",
+    flags: "--zxid 1:900,2:1,1:950 --epoch 2,2,1 --start 2+3",
     rows: `
-      S1, S2 and S3 start | ?              | ?            | ?              |
-      epoch               | 1              | 2            | 1              |
-      round 1             | (1, 1:900)     | (2, 2:1)     | (3, 1:950)     | 1 each
-      round 2             | *(2, 2:1)      | (2, 2:1)     | *(2, 2:1)      | S2: 3 ✔
-      S2 is elected       | F              | L            | F              |`,
+      S2 and S3 start | off | ?        | ?          |
+      epoch           | 2   | 2        | 1          |
+      round 1         | off | (2, 2:1) | (3, 1:950) | 1 each
+      round 2         | off | (2, 2:1) | *(2, 2:1)  | S2: 2 ✔
+      S2 is elected   | off | L        | F          |`,
   },
   {
     name: "late-joiner",
@@ -155,6 +155,17 @@ describe.each(examples)("$name", (example) => {
       expect(out).toContain("LOOKING");
     },
   );
+});
+
+test("an article's table is printed even if too few of its servers have the newest epoch", async () => {
+  const flags = "--zxid 1:900,2:1,1:950";
+  const rows = `
+      S1, S2 and S3 start | ?              | ?            | ?              |
+      epoch               | 1              | 2            | 1              |
+      round 1             | (1, 1:900)     | (2, 2:1)     | (3, 1:950)     | 1 each
+      round 2             | *(2, 2:1)      | (2, 2:1)     | *(2, 2:1)      | S2: 3 ✔
+      S2 is elected       | F              | L            | F              |`;
+  expect(await printedRows(flags.split(" "))).toEqual(expectedRows({ name: "", flags, rows }));
 });
 
 test.each(["markdown", "svg", "mermaid", "html"])(
