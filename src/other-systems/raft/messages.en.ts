@@ -457,7 +457,7 @@ const short: ShortFactMessages<RaftFact> = {
       : `had a log that was new enough, but S${leader} asked for votes first`,
   follows: ({ leader }) => `still following leader S${leader}`,
   contrast: () =>
-    "In Raft, the first candidate whose log is new enough wins. In ZooKeeper, the best candidate wins (newest data, then highest id).",
+    "In Raft, the first candidate whose log is new enough wins. In ZooKeeper, the best candidate wins (highest epoch, then newest data, then highest id).",
   "contrast-none": () => undefined,
   "pre-vote-today": ({ preVote }) =>
     preVote

@@ -352,7 +352,7 @@ const short: ShortFactMessages<RaftFact> = {
     `日志较旧（${end.term === newest.term ? `条目 ${end.index} < ${newest.index}` : `term ${end.term} < ${newest.term}`}），得不到过半选票`,
   "too-late": ({ leader, asked }) => (asked ? `拉过票，但票已投给 S${leader}` : `日志够新，但 S${leader} 先来拉票`),
   follows: ({ leader }) => `一直能收到 S${leader} 的消息`,
-  contrast: () => "ZooKeeper 不同：当选的是数据最新的候选者（相同则 id 最大），而不是最先拉票的。",
+  contrast: () => "ZooKeeper 不同：当选的是最优的候选者（依次比较 epoch、数据新旧和 id），而不是最先拉票的。",
   "contrast-none": () => undefined,
   "pre-vote-today": ({ preVote }) =>
     preVote ? undefined : "etcd 等系统在开始新的 term 之前先进行预投票（pre-vote）。模拟方法：--set raft.preVote=true",

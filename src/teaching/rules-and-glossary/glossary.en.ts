@@ -149,7 +149,7 @@ export const messages: GlossaryMessages = {
 
     zxid: {
       what: "the id of a write. The upper 32 bits are the epoch of the leader that proposed it, and the lower 32 bits count that leader's writes. A vote carries the last zxid of the proposed server",
-      not: "The zxid is not one continuous counter. The count of writes restarts in each new epoch.",
+      not: "The zxid is not one continuous counter. The count of writes restarts in each new epoch, and a leader that uses up the count steps down.",
     },
     epoch: {
       what: "one leader's time in office. Epochs are numbered, and each new leader begins a higher one. Votes are compared by epoch first, and servers reject a leader with an older epoch",
@@ -174,7 +174,7 @@ export const messages: GlossaryMessages = {
     },
     outofelection: {
       what: "the notifications from servers that have already decided; a late server uses them to find the leader",
-      not: "A late server does not compare these notifications with its own vote. It follows the leader even if its own vote is better.",
+      not: "A late server does not compare these notifications with its own vote. It chooses that leader even if its own vote is better.",
     },
     majority: {
       not: "More than half of the running servers is not always a quorum. Five voters need three votes, even while two of them are down.",
@@ -196,7 +196,7 @@ export const messages: GlossaryMessages = {
     },
     "late-server": {
       what: "a server that starts when there is already a leader",
-      not: "A late server does not replace the leader, even if the late server has the newest write.",
+      not: "A late server does not replace the leader, even if the late server has the newest write. If it cannot join because it has accepted a higher epoch, keep its data: it may have the only copy of some writes.",
     },
     FastLeaderElection: {
       what: "ZooKeeper's election algorithm. The default setting, electionAlg=3, selects it",
@@ -250,11 +250,11 @@ export const messages: GlossaryMessages = {
       not: "Despite its name, DIFF does not compare files.",
     },
     TRUNC: {
-      what: "a way to synchronize a follower: the follower truncates its log to remove the writes that the leader does not have",
-      not: "TRUNC loses no acknowledged write while the servers keep their disks. The removed writes never reached a majority.",
+      what: "a way to synchronize a follower: the follower truncates its log to remove the writes that the leader does not have. If the leader has since written in a later epoch, the follower gets a SNAP instead",
+      not: "TRUNC loses no acknowledged write as long as the disks keep their data. The removed writes never reached a majority.",
     },
     SNAP: {
-      what: "a way to synchronize a follower that is too far behind to get the writes one by one: the leader sends a full snapshot",
+      what: "a way to synchronize a follower: the leader sends a full snapshot. A follower gets one if it is too far behind to get the writes one by one. It also gets one if it has writes that the leader lacks, and the leader has since written in a later epoch",
       not: "Not every synchronization needs a SNAP. A follower that is only a little behind usually gets just the missing writes (DIFF).",
     },
     NEWLEADER: {
@@ -312,7 +312,7 @@ export const messages: GlossaryMessages = {
     },
     session: {
       what: "a client's registration with the ensemble. It expires after some seconds without a heartbeat, and its ephemeral znodes are then deleted",
-      not: "A session is not the same as a connection. A client can disconnect and reconnect within one session.",
+      not: "A session is not the same as a connection. A client keeps its session if it reconnects before the session expires.",
     },
     LeaderLatch: {
       what: "a Curator class for leader election, created with new LeaderLatch(client, latchPath, id, closeMode). The client leads until it closes the latch or loses its connection. hasLeadership() tells whether the client leads, and await() waits until it does. The callbacks are isLeader() and notLeader()",

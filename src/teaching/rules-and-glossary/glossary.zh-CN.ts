@@ -147,7 +147,7 @@ export const messages: GlossaryMessages = {
       names: ["事务 ID", "事务编号"],
       found: ["最后的写入", "事务", "数据ID", "数据 ID"],
       what: "一次写入的编号：高 32 位是发起这次写入的 Leader 的 epoch，低 32 位是该 epoch 内的计数。选票携带的是被推举服务器最新的 zxid",
-      not: "zxid 不是一直连续的。每个新的 epoch 都从头计数。",
+      not: "zxid 不是一直连续的。每个新的 epoch 都从头计数；计数用尽时，Leader 会退位。",
     },
     epoch: {
       names: ["纪元", "任期"],
@@ -178,7 +178,7 @@ export const messages: GlossaryMessages = {
     },
     outofelection: {
       what: "已选定 Leader 的服务器发来的通知；后启动的服务器靠它找到 Leader",
-      not: "后启动的服务器不会拿 outofelection 里的选票和自己的比较。即使自己的选票更优，它也跟随现有的 Leader。",
+      not: "后启动的服务器不会拿 outofelection 里的选票和自己的比较。即使自己的选票更优，它也选定现有的 Leader。",
     },
     majority: {
       names: ["过半", "半数以上", "多数", "大多数", "多数派", "法定人数", "一半以上"],
@@ -210,7 +210,7 @@ export const messages: GlossaryMessages = {
     "late-server": {
       found: ["晚到的"],
       what: "已有 Leader 时才启动的服务器",
-      not: "晚到的服务器即使写入最新，也不会取代现有的 Leader。",
+      not: "晚到的服务器即使写入最新，也不会取代现有的 Leader。如果它因为接受过更大的 epoch 而无法加入，请保留它的数据：有些写入可能只有它还保存着。",
     },
     FastLeaderElection: {
       names: ["快速选举"],
@@ -279,13 +279,13 @@ export const messages: GlossaryMessages = {
     },
     TRUNC: {
       found: ["回滚", "截断"],
-      what: "同步跟随者的一种方式：跟随者截断日志，去掉 Leader 没有的写入",
-      not: "只要各服务器的磁盘还在，TRUNC 就不会丢失已确认的写入。被截掉的写入从未到达过半的服务器。",
+      what: "同步跟随者的一种方式：跟随者截断日志，去掉 Leader 没有的写入。如果 Leader 在更新的 epoch 里已有写入，则改用 SNAP",
+      not: "只要磁盘上的数据完好，TRUNC 就不会丢失已确认的写入。被截掉的写入从未到达过半的服务器。",
     },
     SNAP: {
       names: ["全量同步"],
       found: ["快照"],
-      what: "同步跟随者的一种方式：跟随者落后太多、无法逐个补发写入时，Leader 发送完整的快照",
+      what: "同步跟随者的一种方式：Leader 发送完整的快照。跟随者落后太多、无法逐个补发写入时，就用这种方式。跟随者有 Leader 没有的写入，而 Leader 在更新的 epoch 里已有写入时，也用这种方式",
       not: "并非每次同步都需要 SNAP。跟随者落后不多时，通常只补发缺少的写入（DIFF）。",
     },
     NEWLEADER: {
@@ -358,7 +358,7 @@ export const messages: GlossaryMessages = {
       label: "会话",
       found: ["心跳", "超时"],
       what: "客户端与集群之间的会话；几秒没有心跳就过期，它的临时节点随之删除",
-      not: "会话不等于连接。在同一个会话里，客户端可以断开再重连。",
+      not: "会话不等于连接。客户端断开后，只要在会话过期之前重连，会话就仍然有效。",
     },
     LeaderLatch: {
       what: "Curator 中用于选主的类，用 new LeaderLatch(client, latchPath, id, closeMode) 创建。客户端当选后一直是 Leader，直到关闭 latch 或失去连接。hasLeadership() 查询是否当选，await() 等待当选，isLeader() 和 notLeader() 是回调",

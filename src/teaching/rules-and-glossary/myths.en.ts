@@ -9,15 +9,15 @@ interface MythText {
 
 const myths: Readonly<Record<MythId, MythText>> = {
   "newest-for-speed": {
-    claim: "The server with the newest write wins so that less data must be copied.",
-    truth: "The server with the newest write wins so that no acknowledged write is lost.",
+    claim: "With equal epochs, the newest write wins so that less data must be copied.",
+    truth: "With equal epochs, the newest write wins so that no acknowledged write is lost.",
     details: "A server that has an acknowledged write never votes for a server that lacks it.",
   },
   "second-to-start": {
     claim: "The second server to start usually leads.",
-    truth: "Once a majority is up, the running server with the newest write leads.",
+    truth: "Once a majority is up, the running server with the best vote leads.",
     details:
-      "On a tie, the highest id among the running servers wins. Suppose that new servers start in id order. In an ensemble of three, S2 wins, because S1 and S2 are already a majority. In an ensemble of five, S3 wins.",
+      "The highest epoch wins, then the newest write, and then the highest id. Suppose that new servers start in id order. In an ensemble of three, S2 wins, because S1 and S2 are already a majority. In an ensemble of five, S3 wins.",
   },
   "half-survives": {
     claim: "ZooKeeper works as long as half of the servers are up.",
@@ -76,7 +76,8 @@ const myths: Readonly<Record<MythId, MythText>> = {
   "late-vote-loses": {
     claim: "A server that starts late is outvoted by the others.",
     truth: "A late server's vote is not counted at all.",
-    details: "The other servers report who leads, and the late server follows that leader.",
+    details:
+      "The other servers report who leads, and the late server follows that leader, unless it has accepted a higher epoch.",
   },
   "held-vote-stays": {
     claim: "In a newer election, a server starts from the vote that it last adopted.",

@@ -9,7 +9,7 @@ interface Myth {
 /** The most common ones come first in each group. */
 export const myths = {
   winning: {
-    "newest-for-speed": { run: "simulate leader-fails-after-commit", about: ["pk", "commit"] },
+    "newest-for-speed": { run: "simulate acknowledged-write-survives", about: ["pk", "commit"] },
     "second-to-start": { run: "simulate five-server-cold-start", about: ["leader"] },
     "half-survives": { run: "simulate split-in-half", about: ["majority"] },
     "two-at-least": { run: "simulate --servers 1", about: ["ensemble", "majority"] },
@@ -30,7 +30,7 @@ export const myths = {
     "zxid-is-checked": { run: "explain observer --full", about: ["validity"] },
   },
   data: {
-    "minority-writes-go": { run: "simulate leader-fails-while-committing", about: ["commit", "synchronization"] },
+    "minority-writes-go": { run: "simulate minority-write-survives", about: ["commit", "synchronization"] },
     "logs-stay-apart": { run: "simulate deposed-leader", about: ["TRUNC", "synchronization"] },
     "both-leaders-commit": { run: "simulate two-elected", about: ["decided", "established"] },
     "reported-leader-commits": { run: "simulate partition", about: ["partition"] },

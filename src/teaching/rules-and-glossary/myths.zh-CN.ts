@@ -15,15 +15,15 @@ export const messages: MythMessages = {
 
   myths: {
     "newest-for-speed": {
-      claim: "让数据最新的服务器胜出，是为了减少同步时复制的数据。",
-      truth: "让数据最新的服务器胜出，是为了不丢失已确认的写入。",
+      claim: "epoch 相同时让数据最新的胜出，是为了减少同步时复制的数据。",
+      truth: "epoch 相同时让数据最新的胜出，是为了不丢失已确认的写入。",
       details: "存有某次已确认写入的服务器，不会投给缺少它的服务器。",
     },
     "second-to-start": {
       claim: "通常是第二台启动的服务器当选。",
-      truth: "过半的服务器启动后，其中写入最新的当选。",
+      truth: "过半的服务器启动后，其中选票最优的当选。",
       details:
-        "写入相同时，其中 ID 最大的当选。例如新集群按 ID 顺序启动：三台时 S2 当选，因为 S1 和 S2 已经过半；五台时 S3 当选。",
+        "先比 epoch，再比最后的写入，最后比 ID。例如新集群按 ID 顺序启动：三台时 S2 当选，因为 S1 和 S2 已经过半；五台时 S3 当选。",
     },
     "half-survives": {
       claim: "只要有一半的服务器在线，ZooKeeper 就能工作。",
@@ -79,7 +79,7 @@ export const messages: MythMessages = {
     "late-vote-loses": {
       claim: "晚启动的服务器是因为票数不够才落败的。",
       truth: "它的选票根本不参加统计。",
-      details: "其他服务器告诉它谁是 Leader，它就跟随。",
+      details: "其他服务器告诉它谁是 Leader，它就跟随，除非它接受过更大的 epoch。",
     },
     "held-vote-stays": {
       claim: "遇到较新的选举时，服务器用当时持有的选票去比较。",

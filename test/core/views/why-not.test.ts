@@ -15,7 +15,7 @@ async function ask(flags: string): Promise<string> {
     .trim();
 }
 
-const stays = "A leader stays until it fails or loses its majority.";
+const stays = "A working leader is not replaced.";
 
 test("the step of an election is named only if the server failed in another step", async () => {
   expect(await ask("--servers 5 --leader 3 --fail 5 --fail 3 --why-not 5")).toBe(
@@ -84,7 +84,7 @@ sampleEach([
     "--servers 3 --leader 3 --pause 3 --why-not 3",
     "S3 was the leader, but was paused in step 1. S2 was elected without it. If S3 continued now, S2 would stay the leader.",
   ],
-  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /without it\. S3 now follows S2\. A leader stays/],
+  ["--servers 3 --leader 3 --pause 3 --resume 3 --why-not 3", /without it\. S3 now follows S2\. A working leader/],
   [
     "--servers 3 --leader 3 --pause 3 --resume 3 --pause 3 --why-not 3",
     /without it\. If S3 continued now, S2 would stay/,
@@ -94,7 +94,7 @@ sampleEach([
   ["--zxid 9,5,1 --down 1,3 --why-not 2", /are needed\. If S3 started now, S2 would win\./],
   [
     "--servers 3 --leader 3 --why-not 1",
-    "S1 had no election to win: S3 has led from the start, and a leader stays until it fails or loses its majority.",
+    "S1 had no election to win: S3 has led from the start, and a working leader is not replaced.",
   ],
   [
     "--servers 3 --leader 1 --pause 2 --fail 1 --why-not 3",

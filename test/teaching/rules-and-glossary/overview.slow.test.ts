@@ -27,7 +27,7 @@ describe.each(languages)("rules in %s", (language) => {
     const lines = out.split("\n");
     for (const line of lines) expect(widthOf(line), line).toBeLessThanOrEqual(80);
     expect(lines.length - 1).toBeGreaterThanOrEqual(24);
-    expect(lines.length - 1).toBeLessThanOrEqual(60);
+    expect(lines.length - 1).toBeLessThanOrEqual(66);
   });
 
   test("have the same content in JSON as in text", async () => {
@@ -66,7 +66,7 @@ describe.each(languages)("rules in %s", (language) => {
 
 test("the commands next to questions and misunderstandings run as expected", async () => {
   const { questions, misunderstandings } = await readRulesJson("en");
-  expect([questions.length, misunderstandings.length]).toEqual([36, 7]);
+  expect([questions.length, misunderstandings.length]).toEqual([37, 7]);
   for (const { id, command, scenario } of [...questions, ...misunderstandings]) {
     if (command === undefined) {
       // Only these entries have no example command, because no simulated election demonstrates them.
@@ -82,6 +82,7 @@ test("the commands next to questions and misunderstandings run as expected", asy
 test.each([
   ["minority-reads", "In the end, clients can neither read nor write."],
   ["later-vote", "from later election 5; loses"],
+  ["rollover", "2 writes: S3 leads in the end, after a new election."],
   ["quorum-gone", "S1 becomes the leader; 1 acknowledged write is lost."],
 ])("the run next to the question %s shows its answer", async (id, shown) => {
   const { questions } = await readRulesJson("en");

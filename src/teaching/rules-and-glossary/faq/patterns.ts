@@ -258,6 +258,11 @@ export const faqAnswers: readonly Answer[] = [
     patterns: ["changes epoch|peerEpoch|currentEpoch|acceptedEpoch", "when epoch"],
     alsoAllowed: "when why leader election elects who howMany handles purpose",
   },
+  {
+    entry: { question: "rollover" },
+    patterns: ["rollover", "rollover zxid"],
+    alsoAllowed: "handles when why leader election elects epoch changes parts",
+  },
   { entry: { question: "epoch-term" }, patterns: ["epoch raftTerm differ|same|and"], alsoAllowed: "differ same" },
   {
     entry: { question: "tie" },

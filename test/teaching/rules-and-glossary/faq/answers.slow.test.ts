@@ -8,7 +8,7 @@ describe("FAQ answers agree with simulations", () => {
     expect(await runAndJoinLines(["simulate", "--servers", "3", "--start", "3,1,2"])).toMatch(
       /^S3 becomes and stays the leader/,
     );
-    expect(await card("leader")).toContain("Once a majority is up, the running server with the newest write leads");
+    expect(await card("leader")).toContain("Once a majority is up, the running server with the best vote leads");
   });
 
   test("a server that is still LOOKING gets answers after the election", async () => {

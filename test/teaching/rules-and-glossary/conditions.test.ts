@@ -1,0 +1,48 @@
+/** A statement of `rules` names the condition without which it is false, and its run shows what it says. */
+
+import { expect, test } from "vitest";
+import { argumentsOf, run } from "../../cli/fake-io.ts";
+import { sampleEach } from "../../support/tiers.ts";
+
+async function print(...argv: string[]): Promise<string> {
+  const { code, out } = await run(argv, { columns: 1000 });
+  expect(code).toBe(0);
+  return out.replace(/\s+/g, " ");
+}
+
+sampleEach([
+  ["first-start", "the highest epoch wins", "先比 epoch"],
+  ["winner", "the highest epoch, then", "先比 epoch"],
+  ["choose", "The highest epoch wins", "先比 epoch"],
+  ["tie", "the same epoch", "epoch 和最后的写入都相同"],
+  ["zab-raft", "the highest epoch wins", "epoch 最大的胜出"],
+  ["lowest-znode", "the highest epoch, then", "先比 epoch"],
+  ["newest-for-speed", "With equal epochs", "epoch 相同时"],
+  ["second-to-start", "The highest epoch wins", "先比 epoch"],
+  ["for-clients", "if the client reconnects in time", "只要客户端及时重连"],
+  ["disks", "forceSync=no", "forceSync=no"],
+  ["disks", "3.9.0, 3.9.1 and 3.9.3", "3.9.0、3.9.1 和 3.9.3"],
+  ["late-server", "unless it has accepted a higher epoch", "除非它接受过的 epoch"],
+  ["late-takeover", "the only copy of some writes", "只有它还保存着"],
+  ["SNAP", "has since written in a later epoch", "在更新的 epoch 里已有写入"],
+  ["when", "runs out of zxids", "zxid 用尽"],
+  ["later-vote", "In the final 200 ms wait", "在最后 200 ms 的等待中"],
+])('the entry %s says "%s"', async (id, english, chinese) => {
+  expect(await print("rules", id)).toContain(english);
+  expect(await print("rules", id, "--lang", "zh-CN")).toContain(chinese);
+});
+
+test.each(["zxid overflow", "what happens when the zxid rolls over?", "zxid 溢出会怎样？", "zxid用完了怎么办"])(
+  "%s finds the entry on the zxid's counter",
+  async (question) => {
+    expect(await print("rules", question)).toContain("the leader steps down, although nothing has failed");
+  },
+);
+
+test.each([
+  ["minority-writes-go", "1:9 is not lost: S1 and S3 had already logged it"],
+  ["newest-for-speed", "S3 changed its vote to S1: higher zxid (1:9 > 1:8)"],
+])("the run next to the myth %s disproves it", async (id, shown) => {
+  const { myths } = JSON.parse(await print("rules", id, "--json"));
+  expect(await print(...argumentsOf(myths[0].command))).toContain(shown);
+});
