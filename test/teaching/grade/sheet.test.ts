@@ -277,11 +277,11 @@ test.each([
   expect([code, err]).toEqual([2, expect.stringContaining('-:10: cannot tell which answer in the row "round 1"')]);
 });
 
-test("a wrong state in an earlier step makes the result wrong", async () => {
+test.each(["LOOKING", "maybe", "____"])("the state %s for an earlier leader makes the result wrong", async (state) => {
   const sheet = await simulate("--servers 3 --start 1+2+3 --fail leader --blank");
   const answers = ((await grade(sheet)).mistakes ?? []).map(({ expected }) => expected ?? "");
   expect(await grade(fill(sheet, answers))).toMatchObject({ code: 0, result: "right" });
-  const spoiled = answers.with(answers.indexOf("LEADING"), "LOOKING");
+  const spoiled = answers.with(answers.indexOf("LEADING"), state);
   expect(await grade(fill(sheet, spoiled))).toMatchObject({ code: 1, result: "wrong" });
 });
 
