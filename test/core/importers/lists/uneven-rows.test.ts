@@ -78,3 +78,9 @@ test("a row that may be a comment is quoted without its password", async () => {
   const problems = await problemsOf(withRow("#2,9,follower,hunter"), "f");
   expect(problems).toEqual([expect.stringContaining('f:3:1: the row "#2…" could be a server or a comment')]);
 });
+
+test.each([0, 2])("a row without its sid is not taken for a comment, after %i other rows", async (at) => {
+  const rows = ["1,0x8,leader,hunter1", "2,0x8,follower,hunter2"].toSpliced(at, 0, "0x9,follower,hunter3");
+  const problems = await problemsOf(`sid,zxid,state,password\n${rows.join("\n")}\n`, "f");
+  expect(problems).toEqual([expect.stringContaining(`f:${at + 2}:1: this row has 3 cells`)]);
+});
