@@ -45,10 +45,17 @@ export interface LoggedVote {
 export type Entry =
   /**
    * The process starts ("Starting quorum peer").
-   * - `isInferred` is set if the start was inferred from other lines.
+   * - `isInferred` is set if the start was inferred from other lines. `inferredFrom` is what its own line says.
+   * - `text` is the message, if it has more than these words.
    * - `hasFailed` is set if those lines show that the process never became a quorum peer.
    */
-  | { readonly kind: "start"; readonly isInferred?: true; readonly hasFailed?: true }
+  | {
+      readonly kind: "start";
+      readonly isInferred?: true;
+      readonly hasFailed?: true;
+      readonly inferredFrom?: Entry;
+      readonly text?: string;
+    }
   /**
    * An election starts: "New election. My id = 1, proposed zxid=0x0".
    * - `zxid` is null if the log shows only the state LOOKING.

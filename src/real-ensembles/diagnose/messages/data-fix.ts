@@ -1,6 +1,7 @@
 /** Chooses the procedure that a fix offers. `analysis/data-advice.ts` has decided whether it may remove data. */
 
 import type { FindingOf } from "../model/finding.ts";
+import { classifyDiskError } from "../parse/java-errors.ts";
 import type { Advised } from "./format.ts";
 
 export function chooseDatabaseFix({ problem, leader, empty, dataAdvice }: FindingOf<"database">) {
@@ -26,4 +27,9 @@ export function chooseStandAloneFix({ meant, sids, hosts }: FindingOf<"stand-alo
 /** The leader logs the wrong epoch, but the fault is the sender's. A single line is no reason for a repair. */
 export function findSenderToRepair(finding: FindingOf<"other-epoch">): Advised | undefined {
   return finding.count === 1 ? undefined : { ...finding, sids: [finding.from] };
+}
+
+/** For a file that could not be written, no other advice helps while the disk is full. */
+export function needsSpace({ what, reason }: FindingOf<"mishap">): boolean {
+  return (what === "epoch-unwritten" || what === "members-unwritten") && classifyDiskError(reason ?? "") === "full";
 }

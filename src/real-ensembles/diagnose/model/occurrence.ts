@@ -57,7 +57,9 @@ function textOf(entry: Entry, sid: number): string {
     case "failure":
       return entry.args["text"] ?? entry.signature;
     case "start":
-      return isKnownSid(sid) ? `Starting quorum peer, myid=${sid}` : "Starting quorum peer";
+      return entry.inferredFrom ? textOf(entry.inferredFrom, sid) : (entry.text ?? "Starting quorum peer");
+    case "interval":
+      return `${entry.which}NotificationInterval`;
     case "look":
       return entry.zxid === null ? "LOOKING" : `New election. My id = ${sid}, proposed zxid=${hexZxid(entry.zxid)}`;
     case "timeout":

@@ -249,7 +249,8 @@ function parsePhase(message: string): Entry | undefined {
 /** Parses the log message "Starting quorum peer" (QuorumPeerMain.runFromConfig), ignoring its copy at DEBUG level. */
 function parseStart(message: string, thread: string): Entry | undefined {
   if (!/^Starting quorum peer(?:, myid=\d+)?$/.test(message)) return undefined;
-  return /^QuorumPeer\b|\bQuorumPeer$/.test(thread) ? undefined : { kind: "start" };
+  if (/^QuorumPeer\b|\bQuorumPeer$/.test(thread)) return undefined;
+  return message.includes("myid") ? { kind: "start", text: message } : { kind: "start" };
 }
 
 /** The messages of Learner.syncWithLeader for each synchronization mode. */

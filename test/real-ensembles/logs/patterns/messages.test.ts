@@ -175,7 +175,7 @@ const sampleMessages: [version: string, message: string, entry: Entry][] = [
     "Peer state changed: leading - broadcast",
     { kind: "phase", state: "LEADING", phase: "broadcast", mode: null },
   ],
-  ["3.5.5", "Starting quorum peer, myid=1", { kind: "start" }],
+  ["3.5.5", "Starting quorum peer, myid=1", { kind: "start", text: "Starting quorum peer, myid=1" }],
   ["3.4", "Starting quorum peer", { kind: "start" }],
   ["every version", "Getting a diff from the leader 0x8", { kind: "sync", mode: "DIFF", zxid: 8n }],
   ["3.6", "Getting a snapshot from leader 0x8", { kind: "sync", mode: "SNAP", zxid: 8n }],

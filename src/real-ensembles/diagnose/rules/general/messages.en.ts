@@ -2,9 +2,10 @@ import { advisedRelease } from "../../../../core/messages/advised-release.en.ts"
 import { list, pluralForm } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
+import { needsSpace } from "../../messages/data-fix.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition, verb } from "../../messages/phrases.en.ts";
-import { repairData } from "../../messages/procedures.en.ts";
+import { freeDiskSpace, repairData } from "../../messages/procedures.en.ts";
 import { launch, restart, restartEach, restartInTurn } from "../../messages/steps.en.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { RecoverableError } from "../../model/finding-types/general.ts";
@@ -226,6 +227,7 @@ export const messages = {
       `${mishaps[what].what({ who: names.first(sids), whom: names.of(sids[0]), about }, names)}${reason === null ? "" : `: ${reason}`}.`,
     effect: ({ what }) => mishaps[what].effect,
     fix: (finding, names, known) => {
+      if (needsSpace(finding)) return freeDiskSpace(names, finding.sids);
       const { fix } = mishaps[finding.what];
       return typeof fix === "function" ? fix(finding, names, known) : fix;
     },

@@ -2,9 +2,10 @@ import { advisedRelease } from "../../../../core/messages/advised-release.zh-CN.
 import { list } from "../../../../core/messages/grammar.zh-CN.ts";
 import { type Advice, advice, command, setting } from "../../messages/advice.ts";
 import type { Known, Messages } from "../../messages/catalog.ts";
+import { needsSpace } from "../../messages/data-fix.ts";
 import type { Names } from "../../messages/names.ts";
 import { repetition } from "../../messages/phrases.zh-CN.ts";
-import { repairData, restart } from "../../messages/procedures.zh-CN.ts";
+import { freeDiskSpace, repairData, restart } from "../../messages/procedures.zh-CN.ts";
 import type { FindingOf } from "../../model/finding.ts";
 import type { RecoverableError } from "../../model/finding-types/general.ts";
 
@@ -197,6 +198,7 @@ export const messages = {
       `${mishaps[what].what(names.first(sids), about, names)}${reason === null ? "" : `：${reason}`}。`,
     effect: ({ what }) => mishaps[what].effect,
     fix: (finding, names, known) => {
+      if (needsSpace(finding)) return freeDiskSpace(names, finding.sids);
       const { fix } = mishaps[finding.what];
       return typeof fix === "function" ? fix(finding, names, known) : fix;
     },
