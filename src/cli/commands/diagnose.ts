@@ -2,7 +2,7 @@ import { Command, Option } from "commander";
 import { unknownNameErrorCode } from "../../core/errors/did-you-mean.ts";
 import { InputError, summarizeErrors } from "../../core/errors/input-error.ts";
 import { splitList } from "../../core/text/split-list.ts";
-import { findingKinds } from "../../real-ensembles/diagnose/model/finding-kinds.ts";
+import { ignorableNames } from "../../real-ensembles/diagnose/model/finding-kinds.ts";
 import { formatDiagnosis } from "../../real-ensembles/diagnose/report/format.ts";
 import { diagnoseInputs, findDiagnosisInputs } from "../../real-ensembles/files/diagnose-paths.ts";
 import { toForwardSlashes } from "../../real-ensembles/files/find-log-files.ts";
@@ -40,11 +40,10 @@ export const diagnoseCommand: CommandDefinition<readonly string[], Options> = {
 };
 
 function parseKinds(text: string, before: readonly string[] = []): string[] {
-  const known: readonly string[] = findingKinds;
   const kinds = splitList(text);
-  const [wrongOne] = kinds.filter((kind) => !known.includes(kind));
+  const [wrongOne] = kinds.filter((kind) => !ignorableNames.includes(kind));
   if (wrongOne === undefined) return [...before, ...kinds];
-  throw new InputError([{ path: "--ignore", fault: unknownNameErrorCode("finding", wrongOne, known) }]);
+  throw new InputError([{ path: "--ignore", fault: unknownNameErrorCode("finding", wrongOne, ignorableNames) }]);
 }
 
 async function run(paths: readonly string[], options: Options, context: CommandContext): Promise<number> {

@@ -38,6 +38,7 @@ import {
   parsePublishedPorts,
   suppliesConfig,
 } from "./ports-and-volumes.ts";
+import { isOwnStart } from "./start-command.ts";
 
 /**
  * How a container with its own network finds its peers: by the names of a Compose project ("services"), only at the
@@ -58,6 +59,8 @@ export interface ComposeServer extends ContainerServer {
   readonly forwarded?: ReadonlyMap<number, number>;
   /** The container may get more settings, as from a mounted file or a start command. */
   readonly isOpen?: true;
+  /** Its command may differ from the image's own, and so may give it another id or list. */
+  readonly hasUnknownStart?: boolean;
   /** The paths on the host of the zoo.cfg files that it mounts. */
   readonly configSources?: readonly string[];
   readonly mounts?: readonly Mount[];
@@ -136,6 +139,7 @@ export function readCompose(
       copies: task === undefined ? countReplicas(fields) : 1,
       version: parseImageVersion(imageOf(service), () => imageLine),
       profiles: profilesOf(fields),
+      hasUnknownStart: hasUnknownStart(service),
       configSources: [...listConfigSources(fields["volumes"]), ...listConfigFiles(project, service)],
       mounts: parseMounts(fields["volumes"], project.volumes),
       ...(hasKnownPorts && { forwarded: parsePortMappings(fields["ports"]) }),
@@ -204,9 +208,18 @@ function findOutsideSources(service: ComposeService): Unevaluated[] {
   const mounts = ["volumes", "configs", "secrets"].flatMap((key) => parseMounts(fields[key]));
   if (mountsMyid(mounts, service.variables)) sources.push(mountedMyid);
   if (suppliesConfig(fields["volumes"]) || suppliesConfig(fields["configs"])) sources.push({ kind: "config", name });
-  if (["build", "command", "entrypoint", "extends"].some((key) => key in fields))
-    sources.push({ kind: "script", name });
+  if ("build" in fields || hasUnknownStart(service)) sources.push({ kind: "script", name });
   return sources;
+}
+
+/** The service that it extends may have a command. */
+function hasUnknownStart(service: ComposeService): boolean {
+  const { fields } = service;
+  const [entrypoint, args] = [fields["entrypoint"], fields["command"]].map((value) => {
+    if (value === undefined || value === null) return undefined;
+    return Array.isArray(value) ? value.map(textOf) : (textOf(value).match(/\S+/g) ?? []);
+  });
+  return "extends" in fields || !isOwnStart(imageOf(service), { entrypoint, args });
 }
 
 function hasOutsideConfig(service: ComposeService): boolean {

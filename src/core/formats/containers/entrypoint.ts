@@ -4,6 +4,7 @@ import type { Property } from "../java-properties.ts";
 import { findPlaceholders, hasPlaceholder, type Variable, Variables } from "./env-variables.ts";
 import {
   bitnamiImage,
+  configurableImages,
   confluentImage,
   describeSetup,
   findImageProfile,
@@ -12,9 +13,7 @@ import {
   type Setup,
 } from "./images.ts";
 import type { Mount } from "./ports-and-volumes.ts";
-import { parseServerAddress } from "./server-line.ts";
-
-const configurableImages = [officialImage, bitnamiImage, confluentImage];
+import { isServerLine, parseServerAddress } from "./server-line.ts";
 
 export const serverIdVariables: readonly string[] = configurableImages.map(({ variables }) => variables.id);
 export const serverListVariables: readonly string[] = [
@@ -124,7 +123,7 @@ export function buildContainerServer(
     dataLogDir: variables.get(profile.dataLogDirVariable ?? "")?.value || profile.dataLogDir,
     myid: myid && !hasPlaceholder(myid.value) ? { text: myid.value, line: myid.line } : undefined,
     ignored,
-    ignoresList: known !== undefined && !list && countListedServers(variables) > 1,
+    ignoresList: known !== undefined && !list && countListedServers(profile, variables) > 1,
     badVariables: [
       ...(isAsWritten && list && problem ? [{ name: listVariable, problem, line: list.line }] : []),
       ...(isFullyKnown ? findMissingVariables(profile, variables, ignored) : []),
@@ -261,12 +260,14 @@ function findIgnoredVariables({ variables: { id, list } }: ImageProfile, variabl
   return [...(isStandalone ? [] : insteadOf(id, serverIdVariables)), ...lists];
 }
 
-/** In the format of any image, or with one variable for each server. */
-function countListedServers(variables: Variables): number {
+/** In the format of any image, with one variable for each server, or under any other name. */
+function countListedServers(profile: ImageProfile, variables: Variables): number {
+  if (readExtraSettings(profile, variables).some(isServerLine)) return 0;
+  const addresses = variables.all.flatMap(({ value }) => value.match(/[\w\]]:\d{3,5}:\d{3,5}\b/g) ?? []);
   const entries = splitList(variables.get(...serverListVariables)?.value ?? "", undefined);
   const perServer = variables.all.filter(({ name, value }) => /^(?:ZOO|ZK)\w*SERVER_?\d+$/i.test(name) && value !== "");
   // A lone number is a client port after a semicolon.
-  return Math.max(entries.filter(({ value }) => !/^\d+$/.test(value)).length, perServer.length);
+  return Math.max(entries.filter(({ value }) => !/^\d+$/.test(value)).length, perServer.length, addresses.length);
 }
 
 function findMissingVariables(

@@ -26,6 +26,10 @@ export interface ImageProfile {
   readonly dataLogDirVariable?: string;
   /** What the image runs unless a manifest has `command`. It writes zoo.cfg and myid, and then starts the server. */
   readonly entrypoint?: string;
+  /** The same start through the image's symbolic links. */
+  readonly linkedEntrypoint?: string;
+  /** The configuration that the server reads. */
+  readonly configFile?: string;
   /** The variable for each zoo.cfg setting. */
   readonly settings: Readonly<Record<string, string>>;
   readonly defaults: Readonly<Record<string, string>>;
@@ -68,6 +72,7 @@ export const officialImage: ImageProfile = {
   dataLogDir: "/datalog",
   dataLogDirVariable: "ZOO_DATA_LOG_DIR",
   entrypoint: "/docker-entrypoint.sh zkServer.sh start-foreground",
+  configFile: "/conf/zoo.cfg",
   settings: { ...officialSettings, standaloneEnabled: "ZOO_STANDALONE_ENABLED" },
   defaults: { tickTime: "2000", initLimit: "5", syncLimit: "2" },
   extraLines: "ZOO_CFG_EXTRA",
@@ -90,6 +95,8 @@ export const bitnamiImage: ImageProfile = {
   dataDir: "/bitnami/zookeeper/data",
   dataLogDirVariable: "ZOO_DATA_LOG_DIR",
   entrypoint: "/opt/bitnami/scripts/zookeeper/entrypoint.sh /opt/bitnami/scripts/zookeeper/run.sh",
+  linkedEntrypoint: "/entrypoint.sh /run.sh",
+  configFile: "/opt/bitnami/zookeeper/conf/zoo.cfg",
   settings: {
     ...sharedZooSettings,
     clientPort: "ZOO_PORT_NUMBER",
@@ -115,6 +122,7 @@ export const confluentImage: ImageProfile = {
   dataDir: "/var/lib/zookeeper/data",
   dataLogDir: "/var/lib/zookeeper/log",
   entrypoint: "/etc/confluent/docker/run",
+  configFile: "/etc/kafka/zookeeper.properties",
   settings: {
     tickTime: "ZOOKEEPER_TICK_TIME",
     initLimit: "ZOOKEEPER_INIT_LIMIT",
@@ -133,6 +141,8 @@ export const confluentImage: ImageProfile = {
   requiresIdAndPort: true,
   heapVariable: "KAFKA_HEAP_OPTS",
 };
+
+export const configurableImages: readonly ImageProfile[] = [officialImage, bitnamiImage, confluentImage];
 
 /** These ignore variables, and run a standalone server with ZooKeeper's sample zoo.cfg. */
 const standaloneImages: ImageProfile = {
@@ -169,9 +179,9 @@ export function findProfileByIdVariable(id: string | undefined): ImageProfile | 
 }
 
 /** A container's `command` that sets the variable `id` from the pod's number. As `args`, it would run too late. */
-export function formatPodCommand(id: string): string {
+export function formatPodCommand(id: string, offset = 1): string {
   const { entrypoint } = findProfileByIdVariable(id) ?? officialImage;
-  return `command: [bash, -c, 'export ${id}=$((\${HOSTNAME##*-}+1)); exec ${entrypoint}']`;
+  return `command: [bash, -c, 'export ${id}=$((\${HOSTNAME##*-}${offset < 0 ? "" : "+"}${offset})); exec ${entrypoint}']`;
 }
 
 const settingsInFixes = ["tickTime", "initLimit", "syncLimit", "maxClientCnxns", "quorumListenOnAllIPs"];

@@ -21,6 +21,7 @@ import {
   podsOf,
 } from "./kubernetes.ts";
 import { holdsFiles, listValues, type ManifestConfig, readConfigs, writesServerLines } from "./kubernetes-configs.ts";
+import { type PodStart, readPodStart } from "./pod-start.ts";
 import { isServerLine, parseServerAddress, podNumberIn } from "./server-line.ts";
 
 /** A StatefulSet, a Deployment or another object whose pods run ZooKeeper. */
@@ -49,9 +50,11 @@ export interface Workload extends PodSet {
   readonly isStandalone: boolean;
   /** The manifest gives all pods the same id. */
   readonly hasFixedId: boolean;
+  /** Undefined if it has no container, as in a patch. */
+  readonly start: PodStart | undefined;
   readonly unevaluated: readonly Unevaluated[];
   readonly idVariable: string | undefined;
-  /** Set if the start script computes the id from the pod number. `from` is the id of pod 0. */
+  /** Set if the id seems to come from the pod number. `from` is the id of pod 0. Only `start` can prove the ids right. */
   readonly numbered: { readonly from: number; readonly text: string; readonly line: number } | undefined;
 }
 
@@ -251,30 +254,49 @@ function readWorkload(set: PodSet, configs: readonly ManifestConfig[]): Workload
   const settings = configs.filter((config) => sources.includes(config.object)).flatMap((config) => config.settings);
   const mustJoin = settings.some(({ key, value }) => key === "standaloneEnabled" && value.toLowerCase() === "false");
   const hasOneServer = list?.settings.filter(isServerLine).length === 1;
-  const isScripted = containers.some(({ mayHaveMoreSettings }) => mayHaveMoreSettings);
+  const starts = containers.map((container) => readPodStart({ container, sources, list }));
+  // A sidecar may have the server's image.
+  const start = starts.find(({ hasUnknownStart }) => !hasUnknownStart) ?? starts[0];
+  const isRead =
+    start?.areFoldersCertain && !start.hasUnknownStart && !containers.some(({ fields }) => fields["envFrom"]);
+  const isScripted = !isRead && containers.some(({ mayHaveMoreSettings }) => mayHaveMoreSettings);
   const hasList = set.writesList || containers.some(({ variables }) => variables.get(...serverListVariables));
   const isKnown = list || (containers.length > 0 && containers.every(cannotGetServerList));
   const unknownList = hasList ? "certain" : "possible";
+  const isLeftOpen = ({ kind, name }: Unevaluated) =>
+    kind !== "script" && !(start?.id && serverIdVariables.includes(name));
   const unevaluated = isScripted
     ? [{ kind: "script", name: set.name } as const]
-    : servers.flatMap((server) => server.unevaluated.filter(({ kind }) => kind !== "script"));
+    : servers.flatMap((server) => server.unevaluated.filter(isLeftOpen));
   return {
     ...set,
     list,
     unknownList: isKnown || unevaluated.length === 0 ? undefined : unknownList,
     isStandalone: hasOneServer && (!mustJoin || servers.some(({ droppedEntry }) => droppedEntry)),
     hasFixedId: containers.some(hasKnownId),
+    start,
     unevaluated,
     idVariable: serverIdVariables.find((name) => containers.some(({ variables }) => variables.has(name))),
-    numbered: findIdOffset(sources.concat(list?.object ?? []).filter(({ file }) => file === set.file)),
+    numbered: findIdOffset(
+      sources.concat(list?.object ?? []).filter(({ file }) => file === set.file),
+      start,
+    ),
   };
 }
 
-/** Recognizes a script such as `echo $((ORD+1)) > /data/myid`. */
-function findIdOffset(sources: readonly KubernetesObject[]): Workload["numbered"] {
+function findIdOffset(sources: readonly KubernetesObject[], start: PodStart | undefined): Workload["numbered"] {
   const lines = sources.flatMap(({ document }) =>
     document.lines.map((text, index) => ({ text, line: document.firstLine + index })),
   );
+  const guessed = guessIdOffset(lines);
+  if (!start?.id || !("offset" in start.id) || guessed?.from === start.id.offset) return guessed;
+  const signs = start.id.variable ? [/pod-index/] : [/\$\(\(/, /HOSTNAME/, /\bcommand\b/];
+  const [line] = signs.flatMap((sign) => lines.find(({ text }) => sign.test(text)) ?? []);
+  return line && { from: start.id.offset, ...line };
+}
+
+/** Recognizes `echo $((ORD+1)) > /data/myid` anywhere in a longer script. */
+function guessIdOffset(lines: readonly { text: string; line: number }[]): Workload["numbered"] {
   const tutorialScript = lines.find(({ text }) => /\bstart-zookeeper\b/.test(text));
   if (tutorialScript) return { from: 1, ...tutorialScript };
   const write = lines.find(({ text }) => /(?:>|\btee\b)\s*["']?[^\s"']*\bmyid\b/.test(text));

@@ -7,6 +7,7 @@ import { buildContainerServer, serverIdVariables, serverListVariables } from "./
 import { Variables } from "./env-variables.ts";
 import { isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
 import { mayHoldConfig } from "./ports-and-volumes.ts";
+import { isOwnStart, type StartCommand } from "./start-command.ts";
 import { toUnreadYaml, type UnreadYaml, type YamlDocument } from "./unread-yaml.ts";
 
 type Fields = Record<string, unknown>;
@@ -87,7 +88,7 @@ export interface Container {
   readonly path: Path;
   readonly image: string | undefined;
   readonly variables: Variables;
-  /** The manifest has `command` or `args`. */
+  /** `command` or `args` differ from the image's own. */
   readonly isScripted: boolean;
   /** The command or an init container may set the id, whatever the variables say. */
   readonly mayScriptId: boolean;
@@ -106,7 +107,7 @@ export function extractContainers(
   return listOf(containers)
     .map(fieldsOf)
     .map((fields, index) => {
-      const { image, env, envFrom, command, args, lifecycle, volumeMounts } = fields;
+      const { image, env, envFrom, lifecycle, volumeMounts } = fields;
       const own = [...path, "containers", index];
       const list = listOf(env).map(fieldsOf);
       const all = list.map(
@@ -115,7 +116,7 @@ export function extractContainers(
           [textOf(name), { value: textOf(value), line: lineOf([...own, "env", at], part) }] as const,
       );
       const hasOwnConfigFolder = all.some(([name]) => /^(?:ZOOCFG|ZOO_CONF_DIR)/.test(name));
-      const isScripted = command !== undefined || args !== undefined;
+      const isScripted = !isOwnStart(textOf(image), readCommand(fields));
       return {
         fields,
         path: own,
@@ -124,11 +125,22 @@ export function extractContainers(
         isScripted,
         mayScriptId: isScripted || (keepsMyid(textOf(image)) && listOf(initContainers).some(mayWriteMyid)),
         mayHaveMoreSettings:
-          [command, args, envFrom, initContainers, lifecycle].some((field) => field !== undefined) ||
+          isScripted ||
+          [envFrom, initContainers, lifecycle].some((field) => field !== undefined) ||
           mayHoldConfig(volumeMounts) ||
           hasOwnConfigFolder,
       };
     });
+}
+
+export function podSpecOf({ kind, fields: { spec } }: KubernetesObject): Fields {
+  return fieldsOf(kind === "Pod" ? spec : fieldsOf(fieldsOf(spec)["template"])["spec"]);
+}
+
+/** An empty list counts as none. */
+export function readCommand({ command, args }: Fields): StartCommand {
+  const [entrypoint, words] = [command, args].map((field) => [field ?? []].flat().map(textOf));
+  return { entrypoint: entrypoint?.length ? entrypoint : undefined, args: words?.length ? words : undefined };
 }
 
 /** Confluent's image writes the file at each start. */

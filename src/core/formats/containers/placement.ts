@@ -86,9 +86,15 @@ export function hasHost({ networks }: Placement, host: string, isOn = (_network:
   );
 }
 
+/** Docker also writes the first label of a dotted host name into the container's /etc/hosts. */
+export function isOwnFirstLabel(host: string, { ownNames }: Placement): boolean {
+  return ownNames.some((name) => name.startsWith(`${host}.`)) && !host.includes(".");
+}
+
 /** The containers that `from` reaches at `host`, or would reach if they ran. */
 export function resolveHost(host: string, from: Placement, { placements }: Site): Placement[] {
-  if (from.ownNames.includes(host) && !from.networks.has(hostNetwork)) return [from];
+  const isOwn = from.ownNames.includes(host) || isOwnFirstLabel(host, from);
+  if (isOwn && !from.networks.has(hostNetwork)) return [from];
   const added = from.addedHosts.get(host);
   const isShared = (network: string) => from.networks.has(network);
   return placements.filter((one) => hasHost(one, added ?? host, isShared) || (added && one.name === added));

@@ -48,6 +48,8 @@ export interface Mount {
   /** A path on the host, or the name of a volume with its subpath. Empty for an anonymous volume. */
   readonly source: string;
   readonly target: string;
+  /** The same source may still stand for different folders. */
+  readonly isUncertain?: boolean;
 }
 
 /** @param declared the top-level `volumes` of a Compose file */
@@ -66,12 +68,17 @@ export function parseMounts(volumes: unknown, declared?: Record<string, unknown>
   });
 }
 
+const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
+
+/** The innermost mount around the path. At the same target, that of an override file comes last. */
+export function findMount<T extends Mount>(path: string, mounts: readonly T[]): T | undefined {
+  const around = mounts.filter(({ target }) => withSlash(path).startsWith(withSlash(target)));
+  return around.toSorted((a, b) => a.target.length - b.target.length).at(-1);
+}
+
 /** Where a container's folder is stored. Undefined if no mount holds it, and empty if that mount's source is unknown. */
 export function locateFolder(folder: string, mounts: readonly Mount[]): string | undefined {
-  const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
-  const around = mounts.filter(({ target }) => withSlash(folder).startsWith(withSlash(target)));
-  // The innermost mount counts. At the same target, that of an override file comes last.
-  const mount = around.toSorted((a, b) => a.target.length - b.target.length).at(-1);
+  const mount = findMount(folder, mounts);
   return mount?.source && withSlash(mount.source) + withSlash(folder).slice(withSlash(mount.target).length);
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { hasPlaceholder } from "../../../core/formats/containers/env-variables.ts";
-import { type KubernetesObject, mayShareNamespace } from "../../../core/formats/containers/kubernetes.ts";
+import { type KubernetesObject, mayShareNamespace, podSpecOf } from "../../../core/formats/containers/kubernetes.ts";
 import { findPodNumber, type Workload } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import type { Endpoint } from "../../../core/formats/containers/server-line.ts";
 import { fieldsOf, mappingsIn, textOf } from "../../../core/formats/object-type-guards.ts";
@@ -14,9 +14,10 @@ import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
 import type { Unknown } from "../model/diagnosis.ts";
 
-export function templateOf({ kind, fields }: Workload) {
-  const { metadata, spec } = kind === "Pod" ? fields : fieldsOf(fieldsOf(fields["spec"])["template"]);
-  return { labels: fieldsOf(fieldsOf(metadata)["labels"]), spec: fieldsOf(spec) };
+export function templateOf(workload: Workload) {
+  const { kind, fields } = workload;
+  const { metadata } = kind === "Pod" ? fields : fieldsOf(fieldsOf(fields["spec"])["template"]);
+  return { labels: fieldsOf(fieldsOf(metadata)["labels"]), spec: podSpecOf(workload) };
 }
 
 /** The Services that the host may name in the namespace of the workload. */
@@ -75,7 +76,7 @@ function listLinesOf(workload: Workload, facts: Facts): ConfigServer[] {
 }
 
 /** Unlike `$NAMESPACE` or `NAMESPACE`, which a script replaces. */
-const isStated = (namespace: string | undefined) => /^[a-z\d-]+$/.test(namespace ?? "");
+export const isStated = (namespace: string | undefined) => /^[a-z\d-]+$/.test(namespace ?? "");
 
 function missesNamespace(host: string, from: Workload, targets: readonly Workload[], { objects }: Facts): boolean {
   if (objects.some(({ file, isMoved }) => isMoved && file === from.file)) return false;

@@ -23,10 +23,11 @@ import { locateFolder } from "../../../core/formats/containers/ports-and-volumes
 import type { Endpoint } from "../../../core/formats/containers/server-line.ts";
 import { isOwnHost, isWildcard, normalizeHost } from "../../../core/formats/hosts.ts";
 import { groupBy } from "../../../core/lists.ts";
+import { shellQuote } from "../../../core/text/shell-quote.ts";
 import { type ConfigServer, findConfigOwner } from "../evidence/zoo-cfg.ts";
 import { cached, type Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
-import type { OpenLine, OutsideLine, Unknown } from "../model/diagnosis.ts";
+import type { Doubt, OpenLine, OutsideLine, Unknown } from "../model/diagnosis.ts";
 import { isIpAddress, isPodHost } from "../parse/addresses.ts";
 import { findMisledLines } from "./kubernetes-services.ts";
 import { findSharedFolders, findSharedHosts, findSharedPorts } from "./setup-conflicts.ts";
@@ -79,12 +80,23 @@ export function hasOwnOutput(sid: number, { loggedSids, quiet, answers }: Facts)
 }
 
 function followLines(facts: Facts): Link[] {
-  const servers = listSetupServers(facts);
+  const servers = cached(listSetupServers, facts);
   return servers.flatMap((from) =>
     [...(from.config?.servers.values() ?? [])].flatMap((line) =>
-      line.endpoints.map((endpoint) => followLine({ ...endpoint, from, line, servers }, facts)),
+      line.endpoints
+        .filter(({ host }) => !from.set || !namesAbsentPod(host, facts))
+        .map((endpoint) => followLine({ ...endpoint, from, line, servers }, facts)),
     ),
   );
+}
+
+/** Another rule reports a StatefulSet that was scaled down. */
+function namesAbsentPod(host: string, { workloads }: Facts): boolean {
+  const exists = workloads.flatMap((set) => {
+    const number = findPodNumber(set, host);
+    return number === undefined ? [] : number >= set.pods.start && number < set.pods.start + set.pods.count;
+  });
+  return exists.length > 0 && !exists.includes(true);
 }
 
 interface Question extends Endpoint {
@@ -97,10 +109,10 @@ function followLine(question: Question, facts: Facts): Link {
   const { from, line, host, servers } = question;
   const link = { from, line, host };
   const holder = findHolder(question);
-  const found = isOwnHost(host) ? followOwnHost(question, facts) : followHost(question);
+  const found = findDestination(question, facts);
   if (found === "unmatched") {
     // The way to the container is unchecked, but the container itself may be in the input.
-    const server = holder ?? servers.find((one) => one.site === from.site && (one.id ?? one.statedId) === undefined);
+    const server = holder ?? servers.find((one) => one.site === from.site && one.id === undefined);
     const judged = server ? judgeServer(server, line.id, facts) : yes;
     const answer = judged.kind === "yes" ? judgeUnmatched(question) : judged;
     return { ...link, answer, to: server?.placement, server, machine: normalizeHost(host) };
@@ -119,6 +131,17 @@ function followLine(question: Question, facts: Facts): Link {
   return { ...link, answer: judgeServer(server, line.id, facts), to: found, server, machine };
 }
 
+function findDestination(question: Question, facts: Facts): Destination {
+  const { from, host } = question;
+  // The script of a StatefulSet may replace such a host in each pod.
+  if (isOwnHost(host)) return from.set && from.hasUnknownStart ? "unmatched" : followOwnHost(question, facts);
+  const isOpenPodHost = from.site.orchestrator === "kubernetes" && hasPlaceholder(host);
+  if (!from.set && !isOpenPodHost) return followHost(question);
+  // Whether the Services of a StatefulSet exist is not checked, so any other host may lead to a pod.
+  const [pod, ...others] = resolveHost(host, from.placement, from.site);
+  return others.length > 0 ? unknown("container") : (pod ?? "unmatched");
+}
+
 /** The only container of the site with the line's id. */
 function findHolder({ from, line, servers }: Question): SetupServer | undefined {
   const holders = servers.filter(({ site, id }) => site === from.site && id === line.id);
@@ -131,6 +154,8 @@ type Destination = Placement | Answer | "unmatched";
 /** A container that is defined next to `from` is reached at a machine's address only if its election port is open there. */
 function judgeUnmatched(question: Question): Answer {
   const { from, host, electionPort } = question;
+  const mayBeService = !isIpAddress(host) && (!host.includes(".") || isClusterName(host, from.site));
+  if (from.set && mayBeService) return yes;
   const holder = findHolder(question)?.placement;
   if (holder?.networks.has(hostNetwork)) return outside("host-network");
   if (!holder || from.site.orchestrator === "kubernetes") return outside("host");
@@ -224,20 +249,29 @@ function followName(question: Question): Destination {
   if (!isWhole || site.mayDefine(host)) return unknown("name");
   if (hasNoNetwork(from) || (holder && hasNoNetwork(holder))) return no("no-network");
   if (!placement.networks.keys().some(hasNames)) return no("bridge");
-  return site.placements.some(({ name }) => name === host) ? no("other-network") : no("no-name");
+  const namesake = site.placements.find(({ name }) => name === host);
+  const isApart = namesake?.networks.keys().every((network) => !placement.networks.has(network));
+  return isApart ? no("other-network") : no("no-name");
 }
 
 export const hasNoNetwork = ({ placement }: SetupServer) => placement.networks.has(noNetwork);
 
-function judgeServer(server: SetupServer, id: number, { myids, configs }: Facts): Answer {
+function judgeServer(server: SetupServer, id: number, facts: Facts): Answer {
   if (server.placement.stopped) return no("stopped");
   if (server.list === "none") return no("no-list");
-  const hasMyidFile = myids.some((myid) => !("setup" in myid) && myid.id === id);
-  if (server.id === undefined && server.statedId !== id && !hasMyidFile) return unknown("id");
-  // A zoo.cfg in the input stands for the lists that could not be read.
-  if (server.list === "unknown" && configs.every(({ origin }) => origin !== undefined)) return unknown("list");
   if (server.placement.doubt) return unknown(server.placement.doubt);
-  return hasMyidFile ? yes : judgeMyidFolder(server);
+  if (!knowsId(server, id, facts)) return unknown("id");
+  if (!knowsList(server, facts)) return unknown("list");
+  return hasMyidFile(id, facts) ? yes : judgeMyidFolder(server);
+}
+
+const hasMyidFile = (id: number, { myids }: Facts) => myids.some((myid) => !("setup" in myid) && myid.id === id);
+const knowsId = (server: SetupServer, id: number, facts: Facts) => server.isIdProven || hasMyidFile(id, facts);
+
+/** A zoo.cfg in the input stands for the lists that could not be read. A script may not use the one that is mounted. */
+function knowsList({ isListProven, hasUnknownStart, config }: SetupServer, { configs }: Facts): boolean {
+  const files = configs.filter(({ origin, list }) => origin === undefined && !list);
+  return isListProven || files.some((file) => !hasUnknownStart || (file !== config && !file.mountedBy));
 }
 
 function judgeMyidFolder({ dataDir, imageDataDir, mounts, isCertain, setup }: SetupServer): Answer {
@@ -254,31 +288,81 @@ export function groupByMachine(facts: Facts): SetupServer[][] {
     server && machine && !server.placement.stopped && server.site.orchestrator !== "swarm" ? [{ server, machine }] : [],
   );
   const sites = [...new Set(placed.map(({ server }) => server.site))];
-  const groups = groupBy(placed, ({ server, machine }) => `${sites.indexOf(server.site)} ${machine}`);
+  const groups = groupBy(
+    placed,
+    ({ server, machine }) => `${sites.indexOf(server.site)} ${server.site.orchestrator ?? machine}`,
+  );
   return groups.map((group) => {
     const servers = new Set(group.map(({ server }) => server));
     return [...servers].sort((a, b) => (a.id ?? 0) - (b.id ?? 0));
   });
 }
 
-/** One line for each id that has no answer. The verdict asks only if no rule has found an error. */
-export function findOpenLines(facts: Facts): OpenLine[] {
+interface Gap {
+  readonly line: ConfigServer;
+  readonly unknown: Unknown;
+  readonly server?: SetupServer | undefined;
+}
+
+/**
+ * Has one line for each id that has no answer. The verdict asks only if no rule has found an error.
+ * @param acceptsStart the user has checked the start commands
+ */
+export function findOpenLines(facts: Facts, acceptsStart: boolean): Doubt | undefined {
   const links = listEnsembleLinks(facts);
+  const answers = [...links, ...judgeUnfollowedLines(links, facts)];
+  const gaps: Gap[] = [
+    ...answers.flatMap(({ answer, ...link }) => (answer.kind === "unknown" ? { ...link, unknown: answer.reason } : [])),
+    ...findPossibleConflicts(links, facts),
+    ...findUnknownPods(facts).map((line) => ({ line, unknown: "container" as const })),
+    ...findMisledLines(facts),
+  ].filter((gap) => !(acceptsStart && isLeftToStart(gap)));
+  if (gaps.length === 0) return undefined;
+  const lines = quoteEachId<Pick<OpenLine, "unknown" | "isScripted">>(
+    gaps.map((gap) => ({ line: gap.line, unknown: gap.unknown, ...(isLeftToStart(gap) && { isScripted: true }) })),
+  );
+  const [shownBy] = gaps.map((gap) => listCommands(gap, facts)).filter(({ length }) => length > 0);
+  return { why: "open-lines", lines, ...(shownBy && { shownBy }) };
+}
+
+function isLeftToStart({ unknown, server }: Gap): boolean {
+  return (unknown === "id" || unknown === "list") && server?.hasUnknownStart === true;
+}
+
+/** The lines of a zoo.cfg that only stands for the containers' own lists. Their servers need ids too. */
+function judgeUnfollowedLines(links: readonly Link[], facts: Facts) {
+  const servers = cached(listSetupServers, facts).filter(
+    ({ config, list }) => list === "unknown" && !config?.servers.size,
+  );
+  const lines = listServerLines(facts.configs).filter(({ id }) => !links.some(({ line }) => line.id === id));
+  return (servers.length > 1 ? lines : []).flatMap((line) => {
+    const server = servers.find(({ id }) => id === line.id) ?? servers.find(({ id }) => id === undefined);
+    return server ? { line, server, answer: judgeServer(server, line.id, facts) } : [];
+  });
+}
+
+function findPossibleConflicts(links: readonly Link[], facts: Facts): Gap[] {
   const conflicts = groupByMachine(facts).flatMap((machine) => [
     ...findSharedFolders(machine),
     ...findSharedPorts(machine),
     ...findSharedHosts(machine),
   ]);
-  const sharing = conflicts.flatMap((conflict) => {
+  return conflicts.flatMap((conflict) => {
     const unknown: Unknown = "folder" in conflict && !conflict.servers[0]?.site.mayBeSwarm ? "folder" : "machine";
-    return links.flatMap(({ line, server }) => (server && conflict.servers.includes(server) ? { line, unknown } : []));
+    return links.flatMap(({ line, server }) =>
+      server && conflict.servers.includes(server) ? { line, unknown, server } : [],
+    );
   });
-  return quoteEachId<Pick<OpenLine, "unknown">>([
-    ...links.flatMap(({ line, answer }) => (answer.kind === "unknown" ? { line, unknown: answer.reason } : [])),
-    ...sharing,
-    ...findUnknownPods(facts).map((line) => ({ line, unknown: "container" as const })),
-    ...findMisledLines(facts),
-  ]);
+}
+
+/** The commands that print the id, or the zoo.cfg with the list and the folders. */
+function listCommands({ unknown, server }: Gap, facts: Facts): string[] {
+  if (!server || !["id", "list", "folder"].includes(unknown)) return [];
+  const { exec, configFile, dataDir } = server;
+  const files: string[] = [];
+  if (unknown === "id") files.push(`${(configFile && dataDir) ?? "DATADIR"}/myid`);
+  if (unknown !== "id" || !knowsList(server, facts)) files.push(configFile ?? "CONFDIR/zoo.cfg");
+  return files.map((file) => [...exec, "cat", file].map(shellQuote).join(" "));
 }
 
 export function findOutsideLines(facts: Facts): OutsideLine[] {

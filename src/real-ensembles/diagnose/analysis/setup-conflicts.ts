@@ -4,7 +4,7 @@
  */
 
 import { areExclusive } from "../../../core/formats/containers/compose-project.ts";
-import { locateFolder } from "../../../core/formats/containers/ports-and-volumes.ts";
+import { findMount, locateFolder } from "../../../core/formats/containers/ports-and-volumes.ts";
 import { groupBy } from "../../../core/lists.ts";
 import { isIpAddress } from "../parse/addresses.ts";
 import type { SetupServer } from "./setup-servers.ts";
@@ -19,7 +19,10 @@ export function findSharedFolders(machine: readonly SetupServer[]) {
   return groupBy(uses, ({ source }) => source).flatMap((group) => {
     const servers = [...new Set(group.map(({ server }) => server))];
     const isLogDir = group.every(({ server, folder }) => folder !== server.dataDir);
-    const isProven = isOneMachine(servers) && servers.every(({ isCertain }) => isCertain);
+    const isCertain = group.every(
+      ({ server, folder }) => server.isCertain && !findMount(folder, server.mounts)?.isUncertain,
+    );
+    const isProven = isOneMachine(servers) && isCertain;
     return servers.length > 1 ? [{ folder: group[0].folder, isLogDir, servers, isProven }] : [];
   });
 }

@@ -1,16 +1,26 @@
 /** Gives the servers of Compose, `docker run`, `docker inspect` and manifests one form, for `server-lines.ts`. */
 
-import { isStatefulSet, type Workload } from "../../../core/formats/containers/kubernetes-workloads.ts";
+import { findImageProfile } from "../../../core/formats/containers/images.ts";
+import { mayShareNamespace } from "../../../core/formats/containers/kubernetes.ts";
+import { findPodNumber, isStatefulSet, type Workload } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import { hostNetwork, type Placement, type Site } from "../../../core/formats/containers/placement.ts";
+import type { PodStart } from "../../../core/formats/containers/pod-start.ts";
 import type { Mount } from "../../../core/formats/containers/ports-and-volumes.ts";
-import { fieldsOf, mappingsIn, textOf } from "../../../core/formats/object-type-guards.ts";
+import { isServerLine } from "../../../core/formats/containers/server-line.ts";
+import { textOf } from "../../../core/formats/object-type-guards.ts";
 import { type Container, findConfigOfWorkload } from "../evidence/containers.ts";
 import { quoteField } from "../evidence/manifests.ts";
-import { type ConfigFile, isStandaloneConfig } from "../evidence/zoo-cfg.ts";
+import {
+  type ConfigFile,
+  type ConfigServer,
+  isStandaloneConfig,
+  parseConfig,
+  SourceText,
+} from "../evidence/zoo-cfg.ts";
 import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
 import type { Evidence } from "../model/finding.ts";
-import { findSelector, selectsPod, templateOf } from "./kubernetes-services.ts";
+import { findSelector, isStated, selectsPod, templateOf } from "./kubernetes-services.ts";
 
 export interface SetupServer extends Pick<Container, "setup"> {
   readonly placement: Placement;
@@ -19,8 +29,18 @@ export interface SetupServer extends Pick<Container, "setup"> {
   readonly evidence: Evidence | undefined;
   /** Undefined if the input does not show it. */
   readonly id: number | undefined;
-  /** The id in a pod's variable. A script may replace it, so it can confirm a line, but not refute one. */
-  readonly statedId?: number | undefined;
+  /** A command, an init container or a hook may change its id and its list. */
+  readonly hasUnknownStart: boolean;
+  /** The input proves `id`. An id that a Compose file states for an unknown start only serves to find conflicts. */
+  readonly isIdProven: boolean;
+  /** The server certainly reads the list in `config`. */
+  readonly isListProven: boolean;
+  /** Set for a pod of a StatefulSet. */
+  readonly set?: Workload | undefined;
+  /** The words that run a command in the container. */
+  readonly exec: readonly string[];
+  /** The path of its zoo.cfg. Undefined for an unknown image. */
+  readonly configFile: string | undefined;
   /** The mounted zoo.cfg, or else what the variables set. */
   readonly config: ConfigFile | undefined;
   readonly list: "given" | "none" | "unknown";
@@ -38,20 +58,29 @@ export function listSetupServers(facts: Facts): SetupServer[] {
 }
 
 function describeContainer(container: Container, { configs }: Facts): SetupServer[] {
-  const { placed, located, myid, setup, unevaluated } = container;
+  const { placed, located, myid, setup, unevaluated, hasUnknownStart = false } = container;
   if (!placed) return [];
   const mounted = configs.find(({ file }) => file === located?.config);
   const config = mounted ?? container.config;
   const imageDataDir = container.config?.settings.get("dataDir")?.value;
   const isCertain = unevaluated.every(({ kind }) => kind === "config" && mounted);
+  const id = /^\d+$/.test(myid?.text ?? "") ? Number(myid?.text) : undefined;
+  const list = classifyList(config, isCertain);
+  // Only Compose has profiles.
+  const { name = "CONTAINER", profiles } = placed.placement;
   return [
     {
       ...placed,
       evidence: container.evidence,
       setup,
-      id: /^\d+$/.test(myid?.text ?? "") ? Number(myid?.text) : undefined,
+      id,
       config,
-      list: classifyList(config, isCertain),
+      list,
+      hasUnknownStart,
+      isIdProven: id !== undefined && !hasUnknownStart,
+      isListProven: list !== "unknown" && !hasUnknownStart,
+      exec: profiles ? ["docker", "compose", "exec", name] : ["docker", "exec", name],
+      configFile: findImageProfile(container.image)?.configFile,
       isCertain,
       mounts: located?.mounts ?? [],
       dataDir: config?.settings.get("dataDir")?.value,
@@ -68,46 +97,86 @@ function classifyList(config: ConfigFile | undefined, isCertain: boolean): Setup
   return hasList ? "given" : "unknown";
 }
 
-/** The workloads that run one server each. `pod-names.ts` follows the lines of a StatefulSet. */
-function describePods({ workloads, configs, containers }: Facts): SetupServer[] {
-  const singles = workloads.filter((one) => !isStatefulSet(one) && one.pods.count < 2 && one.containers.length === 1);
-  const hosts = listServerLines(configs).flatMap(({ endpoints }) => endpoints.map(({ host }) => host));
-  const placements = singles.map((workload) => placePod(workload, hosts));
+interface Pod {
+  readonly workload: Workload;
+  readonly start: PodStart;
+  readonly config: ConfigFile | undefined;
+  /** The number in its name. Undefined outside a StatefulSet. */
+  readonly ordinal: number | undefined;
+  readonly name: string;
+  readonly id: number | undefined;
+}
+
+function describePods(facts: Facts): SetupServer[] {
+  // Several servers in one pod are left to the checks of their variables.
+  const workloads = facts.workloads.filter(({ containers, pods }) => containers.length === 1 || pods.count > 1);
+  const configs = workloads.map((workload) => findConfigOfWorkload(workload, facts) ?? parseOpenList(workload, facts));
+  const lines = listServerLines([...new Set([...facts.configs, ...configs])].filter((config) => config !== undefined));
+  const pods = workloads.flatMap((workload, index) => listPods(workload, configs[index], lines.length));
+  const placements = pods.map((pod) => placePod(pod, lines));
   // A Service may be in another file, or lead to pods that are.
-  const mayDefine = (host: string) => !singles.some((one) => findSelector(one, host));
+  const mayDefine = (host: string) => !workloads.some((one) => findSelector(one, host));
   const site: Site = { placements, orchestrator: "kubernetes", mayDefine };
-  return singles.flatMap((workload, index) => {
-    const { list, servers, hasFixedId, unevaluated, unknownList } = workload;
-    const [server] = servers;
-    const config = findConfigOfWorkload(workload, { configs, containers });
-    const dataDir = server?.settings.find(({ key }) => key === "dataDir")?.value;
-    const withoutList = unknownList ? "unknown" : "none";
-    return {
-      placement: placements[index] as Placement,
-      site,
-      evidence: quoteField(workload, ["metadata"], "name"),
-      setup: server?.setup,
-      // Without the variable, the official image and Bitnami's use 1.
-      id: hasFixedId ? Number(server?.myid?.text ?? 1) : undefined,
-      statedId: server?.myid && Number(server.myid.text),
-      config,
-      list: list ? "given" : withoutList,
-      isCertain: unevaluated.length === 0,
-      mounts: listClaims(workload),
-      dataDir,
-      dataLogDir: server?.dataLogDir,
-      imageDataDir: dataDir,
-    };
+  return pods.map((pod, index) => ({ ...describePod(pod), placement: placements[index] as Placement, site }));
+}
+
+/** The other checks leave out a list with a placeholder, as in `zk-0.peers.$(NAMESPACE)`. It still shows the ids. */
+function parseOpenList({ list }: Workload, { objects }: Facts): ConfigFile | undefined {
+  const manifest = objects.find(({ file }) => file === list?.object.file);
+  return list && manifest && parseConfig(manifest.file, new SourceText(manifest), list.settings.filter(isServerLine));
+}
+
+function listPods(workload: Workload, config: ConfigFile | undefined, lineCount: number): Pod[] {
+  const { start, pods } = workload;
+  if (!start) return [];
+  const isSet = isStatefulSet(workload);
+  // `pod-names.ts` reports the pods beyond the list. A Deployment without replicas stands for its stopped pod.
+  const length = Math.min(isSet ? pods.count : Math.max(pods.count, 1), Math.max(lineCount, 2));
+  return Array.from({ length }, (_, index) => {
+    const number = pods.start + index;
+    const id = start.id && ("fixed" in start.id ? start.id.fixed : number + start.id.offset);
+    const name = isSet || pods.count > 1 ? `${workload.name}-${number}` : workload.name;
+    return { workload, start, config, ordinal: isSet ? number : undefined, name, id };
   });
 }
 
-/** @param hosts those of all server lines */
-function placePod(workload: Workload, hosts: readonly string[]): Placement {
+function describePod({ workload, start, config, ordinal, name, id }: Pod): Omit<SetupServer, "placement" | "site"> {
+  const { kind, namespace, list, servers, unknownList } = workload;
+  const withoutList = unknownList ? "unknown" : "none";
+  const target = ordinal === undefined ? `${kind.toLowerCase()}/${workload.name}` : name;
+  return {
+    evidence: quoteField(workload, ["metadata"], "name"),
+    setup: servers[0]?.setup,
+    id,
+    hasUnknownStart: start.hasUnknownStart,
+    isIdProven: id !== undefined,
+    isListProven: start.usesList,
+    set: ordinal === undefined ? undefined : workload,
+    exec: ["kubectl", "exec", ...(namespace ? ["-n", namespace] : []), target, "--"],
+    configFile: start.configFile,
+    config,
+    list: list ? "given" : withoutList,
+    isCertain: start.areFoldersCertain,
+    mounts: start.files.locateMounts(`${namespace}.${name}`),
+    dataDir: start.dataDir,
+    dataLogDir: start.dataLogDir,
+    imageDataDir: start.myidDir,
+  };
+}
+
+function placePod(pod: Pod, lines: readonly ConfigServer[]): Placement {
+  const { workload, ordinal, name, id } = pod;
   const { spec } = templateOf(workload);
-  const networks = new Map([["cluster", hosts.filter((host) => selectsPod(workload, host))]]);
+  const own = lines.flatMap((line) =>
+    line.endpoints.flatMap(({ host }) => (leadsToPod(host, pod) ? { host, id: line.id } : [])),
+  );
+  // Another cluster may have a pod of the same name.
+  const hasOwnLine = ordinal !== undefined && own.some((line) => line.id === id);
+  const hosts = own.filter((line) => !hasOwnLine || line.id === id).map(({ host }) => host);
+  const networks = new Map([["cluster", [...new Set(hosts)]]]);
   if (spec["hostNetwork"]) networks.set(hostNetwork, []);
   return {
-    name: workload.name,
+    name,
     isServer: true,
     stopped: workload.pods.count === 0 ? "replicas" : undefined,
     networks,
@@ -117,13 +186,11 @@ function placePod(workload: Workload, hosts: readonly string[]): Placement {
   };
 }
 
-function listClaims(workload: Workload): Mount[] {
-  const volumes = mappingsIn(templateOf(workload).spec["volumes"]);
-  return mappingsIn(workload.containers[0]?.fields["volumeMounts"]).map(
-    ({ name, mountPath, subPath = "", subPathExpr }) => {
-      const { claimName } = fieldsOf(volumes.find((volume) => volume["name"] === name)?.["persistentVolumeClaim"]);
-      const source = claimName && !subPathExpr ? `${workload.namespace}/${claimName}/${subPath}` : "";
-      return { type: "volume", source, target: textOf(mountPath) };
-    },
-  );
+function leadsToPod(host: string, { workload, ordinal }: Pod): boolean {
+  const number = findPodNumber(workload, host);
+  if (number === undefined) return workload.pods.count < 2 && selectsPod(workload, host);
+  const [, service, namespace] = host.split(".");
+  const isElsewhere =
+    service === workload.serviceName && isStated(namespace) && !mayShareNamespace(workload, { namespace });
+  return number === ordinal && !isElsewhere;
 }

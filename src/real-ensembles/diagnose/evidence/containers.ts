@@ -17,7 +17,17 @@ export interface LocatedContainer extends DefinedContainer {
 export interface Container
   extends Pick<
     LocatedContainer,
-    "name" | "setup" | "scaled" | "unevaluated" | "neighbours" | "placed" | "located" | "myid" | "dataLogDir"
+    | "name"
+    | "setup"
+    | "scaled"
+    | "unevaluated"
+    | "neighbours"
+    | "placed"
+    | "located"
+    | "myid"
+    | "dataLogDir"
+    | "image"
+    | "hasUnknownStart"
   > {
   /** The line that defines it. */
   readonly evidence: Evidence | undefined;

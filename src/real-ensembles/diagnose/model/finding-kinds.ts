@@ -132,3 +132,8 @@ export const findingKinds = [
   "setting-missing",
   "commands-closed",
 ] as const satisfies readonly Finding["kind"][];
+
+/** `--ignore` takes this name too. It is no finding, but the doubt about a start command that has no known form. */
+export const startCommand = "start-command";
+
+export const ignorableNames: readonly string[] = [...findingKinds, startCommand];

@@ -13,6 +13,7 @@ import { determineLeadership } from "../facts/leadership.ts";
 import { collectServerNames, findUnidentifiedLogs } from "../facts/server-names.ts";
 import { countParts, type Diagnosis } from "../model/diagnosis.ts";
 import type { Evidence } from "../model/finding.ts";
+import { startCommand } from "../model/finding-kinds.ts";
 import type { Period } from "../model/period.ts";
 import type { RuleResults } from "../pipeline.ts";
 import { rules } from "../rules/index.ts";
@@ -25,8 +26,10 @@ export function describeEnsemble(
   facts: Facts,
   { linked, findings, explained, startOrder }: RuleResults,
   period: Period,
+  ignored?: ReadonlySet<string>,
 ): Omit<Diagnosis, "verdict"> {
-  const { unchecked, manifests, isServerListUnknown } = collected.given;
+  const { unchecked, manifests, areListsScripted } = collected.given;
+  const isServerListUnknown = collected.given.isServerListUnknown && !(areListsScripted && ignored?.has(startCommand));
   const { mixedGroups, states } = facts;
   const incidents = mixedGroups ? [] : findIncidents(facts, [...linked.causes, ...linked.explained]);
   const standalone = mixedGroups ? undefined : describeStandalone(facts);

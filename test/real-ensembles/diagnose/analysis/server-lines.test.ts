@@ -164,7 +164,7 @@ sampleEach<[string, Files, string]>([
   [
     "one folder and a start command",
     composeFile(officialServices({}, { volumes: ["d:/data"], command: "up.sh" })),
-    "4 folder",
+    "4 id",
   ],
   [
     "one folder and an unset dataDir",

@@ -163,11 +163,11 @@ sampleEach([
 });
 
 sampleEach([
-  [3, 0],
+  [3, 4],
   [5, 1],
 ])("a tab inside a pasted script is valid (%i pods)", async (pods, code) => {
   const script = "        command:\n        - |\n          cat <<END\n          \tusage: start.sh\n          END\n";
-  const report = asReport(withPods(pods).replace(startScript, script));
+  const report = asReport(withPods(pods).replace(startScript, () => script));
   expect(await diagnose({ "report.md": report })).toMatchObject({ code, err: "" });
   const withRepeatedKey = report.replace(/.*replicas:.*\n/, "$&$&");
   expect(await diagnose({ "report.md": withRepeatedKey })).toMatchObject({ code, err: "" });

@@ -143,14 +143,16 @@ test.each(["Deployment", "StatefulSet"])(
   "a report counts each %s once, and says what it did not check",
   async (kind) => {
     const text = await report(ensemble({ kind }));
-    expect(text).toMatch(/with 3 configurations\.\nNot checked in the manifests: probes, volumes, Service addresses/);
+    expect(text).toMatch(
+      /with 3 configurations\.\nNot checked in the manifests: probes, whether a volume keeps the data, Service addresses/,
+    );
     expect(text).not.toContain("3.5.7");
   },
 );
 
 test.each([
-  ["en", /Not checked.*/g, /volumes, .* Kustomize base, and settings that depend on the container setup of zk/],
-  ["zh-CN", /未检查.*/g, /存储卷、.*副本数，以及取决于以下内容的设置：zk 的容器定义/],
+  ["en", /Not checked.*/g, /probes, .* Kustomize base, and settings that depend on the container setup of zk/],
+  ["zh-CN", /未检查.*/g, /探针、.*副本数，以及取决于以下内容的设置：zk 的容器定义/],
 ] as const)("one sentence lists all that was not checked, in %s", async (language, sentences, expected) => {
   const text = await report(manifest(statefulSet({ more: "command: [/start.sh]" })), language);
   expect(text.match(sentences)).toEqual([expect.stringMatching(expected)]);

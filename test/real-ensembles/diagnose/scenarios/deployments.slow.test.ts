@@ -117,7 +117,8 @@ spec:
   template:
     spec:
       containers:
-        - { name: main, image: "zookeeper:3.9", command: [sh, /conf/run.sh] }
+        - { name: main, image: "zookeeper:3.9", command: [sh, /conf/run.sh], volumeMounts: [{ name: conf, mountPath: /conf }] }
+      volumes: [{ name: conf, configMap: { name: coord } }]
 `;
   const own = `\${HOSTNAME##*-}`;
 
@@ -126,7 +127,7 @@ spec:
     ["both count from 0", manifest(0, own), "0"],
     ["the ids count from 0 and the lines from 1", manifest(1, own), "1 not-in-list"],
     ["there are more pods than lines", manifest(1, `$((${own} + 1))`, 5), "1 not-in-list"],
-    ["the ids cannot be determined", manifest(1, "$(cat /etc/coord-id)"), "0"],
+    ["the ids cannot be determined", manifest(1, "$(cat /etc/coord-id)"), "4"],
   ])("has its ids checked against the server lines if %s", async (_, text, expected) => {
     expect(await summarizeDiagnosis({ "coord.yaml": text })).toBe(expected);
   });

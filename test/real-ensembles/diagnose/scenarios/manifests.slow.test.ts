@@ -26,8 +26,16 @@ const configMap = (data: object, name = "settings") => object("ConfigMap", name,
 const env = (variables: object) => Object.entries(variables).map(([name, value]) => ({ name, value }));
 const service = object("Service", "peers", { spec: { clusterIP: "None" } });
 
+const numbered = (first: number, id = "ZOO_MY_ID", start = "/docker-entrypoint.sh zkServer.sh start-foreground") => ({
+  command: ["bash", "-c", `export ${id}=$((\${HOSTNAME##*-}+${first})); exec ${start}`],
+});
+const bitnami = { image: images.bitnami, ...numbered(1, "ZOO_SERVER_ID", "/entrypoint.sh /run.sh") };
+const mounted = { volumeMounts: [{ name: "conf", mountPath: "/conf" }] };
+
+/** A container without variables mounts the ConfigMap. */
 function statefulSet(replicas: number, container: object = {}, name = "zk") {
-  const containers = [{ image: images.official, command: ["start.sh"], ...container }];
+  const hasVariables = "env" in container || "envFrom" in container;
+  const containers = [{ image: images.official, ...numbered(1), ...(!hasVariables && mounted), ...container }];
   const template = { spec: { containers, volumes: [{ name: "conf", configMap: { name: "settings" } }] } };
   return object("StatefulSet", name, {
     spec: { serviceName: "peers", replicas, podManagementPolicy: "Parallel", template },
@@ -58,9 +66,14 @@ async function simulate(stdin: string) {
 }
 
 const healthy = { code: 0, kinds: [], isServerListUnknown: false };
+const scripted = { ...healthy, code: 4 };
 const unknown = { ...healthy, code: 4, isServerListUnknown: true };
 
-const broker = statefulSet(7, { image: "example/broker", env: env({ ZOOKEEPER_SERVERS: "zk:2181" }) }, "zoo-zk-broker");
+const broker = statefulSet(
+  7,
+  { image: "example/broker", command: ["start.sh"], env: env({ ZOOKEEPER_SERVERS: "zk:2181" }) },
+  "zoo-zk-broker",
+);
 const strangers = [
   broker,
   configMap({ "server.properties": "dataDir=/broker\n", "zone.sh": "get -o go-template='{{.zone}}'\n" }, "broker"),
@@ -69,13 +82,15 @@ const strangers = [
 
 /** The first sid, and the objects for a number of listed servers and of pods. */
 const forms: [string, number, (listed: number, pods: number) => object[]][] = [
-  ["a mounted zoo.cfg", 0, (listed, pods) => [configMap({ "zoo.cfg": zooCfg(lines(listed, 0)) }), statefulSet(pods)]],
+  [
+    "a mounted zoo.cfg",
+    0,
+    (listed, pods) => [configMap({ "zoo.cfg": zooCfg(lines(listed, 0)) }), statefulSet(pods, numbered(0))],
+  ],
   [
     "Bitnami's variable",
     1,
-    (listed, pods) => [
-      statefulSet(pods, { image: images.bitnami, env: env({ ZOO_SERVERS: addresses(listed).join(" ") }) }),
-    ],
+    (listed, pods) => [statefulSet(pods, { ...bitnami, env: env({ ZOO_SERVERS: addresses(listed).join(" ") }) })],
   ],
   [
     "Confluent's variable",
@@ -83,7 +98,7 @@ const forms: [string, number, (listed: number, pods: number) => object[]][] = [
     (listed, pods) => [
       statefulSet(pods, {
         image: images.confluent,
-        command: ["ZOOKEEPER_SERVERS=$(sed …) run"],
+        ...numbered(1, "ZOOKEEPER_SERVER_ID", "/etc/confluent/docker/run"),
         env: env({ ZOOKEEPER_SERVERS: addresses(listed).join(";") }),
       }),
     ],
@@ -92,13 +107,19 @@ const forms: [string, number, (listed: number, pods: number) => object[]][] = [
     "a variable with a placeholder",
     10,
     (listed, pods) => [
-      statefulSet(pods, { env: env({ ZOO_SERVERS: lines(listed, 10).join(" ").replaceAll("peers", "peers.$(NS)") }) }),
+      statefulSet(pods, {
+        ...numbered(10),
+        env: env({ ZOO_SERVERS: lines(listed, 10).join(" ").replaceAll("peers", "peers.$(NS)") }),
+      }),
     ],
   ],
   [
     "a variable in a ConfigMap",
     1,
-    (listed, pods) => [statefulSet(pods), configMap({ ZOO_SERVERS: lines(listed).join(" ") })],
+    (listed, pods) => [
+      statefulSet(pods, { envFrom: [{ configMapRef: { name: "settings" } }] }),
+      configMap({ ZOO_SERVERS: lines(listed).join(" ") }),
+    ],
   ],
   [
     "a variable beside a zoo.cfg",
@@ -112,7 +133,7 @@ const forms: [string, number, (listed: number, pods: number) => object[]][] = [
     "a zoo.cfg that overrules a variable",
     0,
     (listed, pods) => [
-      statefulSet(pods, { env: env({ ZOO_SERVERS: lines(7).join(" ") }) }),
+      statefulSet(pods, { ...numbered(0), ...mounted, env: env({ ZOO_SERVERS: lines(7).join(" ") }) }),
       configMap({ "zoo.cfg": zooCfg(lines(listed, 0)) }),
     ],
   ],
@@ -130,12 +151,19 @@ const forms: [string, number, (listed: number, pods: number) => object[]][] = [
   [
     "a here-document",
     4,
-    (listed, pods) => [statefulSet(pods, { args: [`cat > zoo.cfg <<END\n${zooCfg(lines(listed, 4))}END\n`] })],
+    (listed, pods) => [
+      statefulSet(pods, { command: ["sh", "-c"], args: [`cat > zoo.cfg <<END\n${zooCfg(lines(listed, 4))}END\n`] }),
+    ],
   ],
   [
     "the tutorial's script",
     1,
-    (listed, pods) => [statefulSet(pods, { command: [`start-zookeeper --servers=${listed}`] })],
+    (listed, pods) => [
+      statefulSet(pods, {
+        image: "example/kubernetes-zookeeper",
+        command: ["sh", "-c", `start-zookeeper --servers=${listed}`],
+      }),
+    ],
   ],
 ];
 
@@ -148,10 +176,12 @@ const sizes = [
   [3, 4, ["not-in-list"]],
 ] as const;
 
-describe.each(sample(forms, 1))("with the list in %s", (_, first, build) => {
+describe.each(sample(forms, 1))("with the list in %s", (form, first, build) => {
   test.each(sizes)("%i servers and %i pods give %j in every layout", async (listed, pods, kinds) => {
     const objects = [...strangers, ...build(listed, pods)];
-    const expected = { kinds, code: kinds.length, isServerListUnknown: false };
+    // No start command with a here-document is a known form.
+    const withoutError = form === "a here-document" && pods > 1 ? 4 : 0;
+    const expected = { kinds, code: kinds.length > 0 ? 1 : withoutError, isServerListUnknown: false };
     const json = JSON.stringify({ apiVersion: "v1", kind: "List", items: objects }, null, 2);
     for (const text of [toYaml(objects), toYaml(objects.toReversed()).replaceAll("\n", "\r\n"), json]) {
       expect(await diagnose({ "all.yaml": text })).toMatchObject(expected);
@@ -167,7 +197,8 @@ describe.each(sample(forms, 1))("with the list in %s", (_, first, build) => {
 
 test("two StatefulSets share one list, and each needs a line for every pod", async () => {
   const shared = configMap({ "zoo.cfg": zooCfg([...lines(3, 1, "east"), ...lines(2, 4, "west")]) });
-  const withPods = (east: number) => toYaml([shared, statefulSet(east, {}, "east"), statefulSet(2, {}, "west")]);
+  const withPods = (east: number) =>
+    toYaml([shared, statefulSet(east, {}, "east"), statefulSet(2, numbered(4), "west")]);
   expect(await simulate(withPods(3))).toEqual({ sids: [1, 2, 3, 4, 5], leader: 5, err: "" });
   expect(await diagnose({ "a.yaml": withPods(3) })).toMatchObject(healthy);
   expect((await run(["diagnose", "-"], { stdin: withPods(4) })).out).toMatch(
@@ -235,7 +266,7 @@ describe("a list that a script writes", () => {
 
   test.each([
     [1, unknown, [1]],
-    [3, healthy, [0, 1, 2]],
+    [3, scripted, [0, 1, 2]],
     [5, unknown, [1, 2, 3, 4, 5]],
   ])("replaces literal lines unless they fit the %i pods", async (pods, diagnosis, sids) => {
     const text = withPods(pods, configMap({ "zoo.cfg": zooCfg(lines(3, 0)) }));
@@ -249,7 +280,7 @@ describe("a list that a script writes", () => {
       statefulSet(3),
       statefulSet(4, { args: [script] }, "readers"),
     ];
-    expect(await diagnose({ "a.yaml": toYaml(objects) })).toMatchObject({ code: 0 });
+    expect(await diagnose({ "a.yaml": toYaml(objects) })).toMatchObject({ kinds: [] });
   });
 });
 
@@ -284,7 +315,7 @@ test("a standalone server in another namespace does not hide the ensemble", asyn
   const inNamespace = (namespace: string, pods: number) => {
     const ZOO_SERVERS = addresses(pods).join(" ").replaceAll("peers", `peers.${namespace}`);
     return {
-      ...statefulSet(pods, { image: images.bitnami, env: env({ ZOO_SERVERS }) }),
+      ...statefulSet(pods, { ...bitnami, env: env({ ZOO_SERVERS }) }),
       metadata: { name: "zk", namespace },
     };
   };
@@ -355,7 +386,7 @@ test("a timing that a script fills in does not stop the simulation, but a wrong 
 test("a Deployment needs a server line for each pod too", async () => {
   const variables = env({ ZOO_SERVERS: lines(3, 1, "host").join(" ") });
   const withPods = (pods: number) => toYaml([{ ...statefulSet(pods, { env: variables }), kind: "Deployment" }]);
-  expect(await diagnose({ "a.yaml": withPods(3) })).toMatchObject(healthy);
+  expect(await diagnose({ "a.yaml": withPods(3) })).toMatchObject(scripted);
   expect(await diagnose({ "a.yaml": withPods(4) })).toMatchObject({ kinds: ["not-in-list"] });
 });
 
@@ -395,7 +426,7 @@ test("the timing is read from zoo.cfg if the servers are in a dynamic file", asy
 
 test("a here-document need not have all settings", async () => {
   const script = `cat >> zoo.cfg <<END\ntickTime=2000\ndataDir=/data\n${lines(3).join("\n")}\nEND\n`;
-  expect(await diagnose({ "a.yaml": toYaml([service, statefulSet(3, { args: [script] })]) })).toMatchObject(healthy);
+  expect(await diagnose({ "a.yaml": toYaml([service, statefulSet(3, { args: [script] })]) })).toMatchObject(scripted);
 });
 
 test.each([

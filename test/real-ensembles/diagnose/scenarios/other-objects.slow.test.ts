@@ -72,14 +72,17 @@ describe.each([
 ])("an id variable with %s", (value, kind) => {
   const withInit = (script: string, variable = "ZOO_MY_ID") => `${listVariable(3)}        - name: ${variable}
           ${value}
+        volumeMounts: [{name: data, mountPath: /data}]
       initContainers:
       - command: [sh, -c, "${script}"]
+        volumeMounts: [{name: data, mountPath: /data}]
+      volumes: [{name: data, emptyDir: {}}]
 `;
 
   test.each(["echo $ID > /data/myid", "/scripts/init.sh"])(
     "is no error if an init container runs %s",
     async (script) => {
-      expect(await diagnose(statefulSet(3, withInit(script)))).toMatchObject({ code: 0, kinds: [] });
+      expect(await diagnose(statefulSet(3, withInit(script)))).toMatchObject({ code: 4, kinds: [] });
     },
   );
 

@@ -38,9 +38,10 @@ spec:
         image: ${image}
 ${rest}`;
 
-export const startScript = `        command: [sh, -c, "start.sh now"]\n`;
+export const startScript = `        command: [bash, -c, "export ZOO_MY_ID=$((\${HOSTNAME##*-}+1)); exec /docker-entrypoint.sh zkServer.sh start-foreground"]\n`;
 
-export const mountedConfig = `${startScript}      volumes:
+export const mountedConfig = `${startScript}        volumeMounts: [{name: conf, mountPath: /conf}]
+      volumes:
       - name: conf
         configMap: {name: settings}
 `;

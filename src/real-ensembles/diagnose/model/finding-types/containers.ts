@@ -11,6 +11,8 @@ export type ContainerDetail =
       /** The environment variable that sets the server id in this Docker image. */
       readonly id: string;
       readonly containers: readonly string[];
+      /** Present if the id is missing from a definition that has several replicas. */
+      readonly scaled?: Scaled;
       /**
        * The server addresses that the user probably meant to put in the environment variable. Empty if they cannot be
        * determined.

@@ -27,6 +27,7 @@ export type IdentityDetail =
        * - `from`: the id that the start script gives to pod 0
        * - `wanted`: the id that the server list expects for pod 0
        * - `lines`: the number of its pods that have a server line; present if there are too many pods
+       * - `variable`: present if this variable takes the id from the label pod-index, without a script
        *
        * If the start script is not recognized, `from` equals `wanted`, and `ids` are the next unused ids.
        */
@@ -36,6 +37,7 @@ export type IdentityDetail =
         readonly from: number;
         readonly wanted: number;
         readonly lines?: number;
+        readonly variable?: string;
       };
       /**
        * Present if the server was removed from the ensemble: an older server list, or its own log, shows that it was a

@@ -32,6 +32,11 @@ export const noSuchHostRule: Rule<"no-such-host"> = {
       when: (effect) => effect.missed !== undefined,
     },
     {
+      kind: "not-in-list",
+      because: "With a wrong offset, each pod has the id of another line.",
+      when: (effect, cause) => effect.missed !== undefined && cause.pods !== undefined,
+    },
+    {
       kind: "port-collision",
       because: "The container has another server's name instead of its own.",
       when: ({ ids, self, known }, { shared, sids }) => {

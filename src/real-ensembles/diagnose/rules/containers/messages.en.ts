@@ -59,6 +59,7 @@ export const messages = {
       const { name, problem } = finding;
       if (problem === "no-client-port")
         return `Set ${name}=2181. For TLS only, set ZOOKEEPER_SECURE_CLIENT_PORT instead.`;
+      if (finding.scaled) return uniqueReplicaIdsFix(finding.scaled, confluentImage.variables);
       if (problem === "no-id")
         return `On each container, set ${name} to that container's position in the server list, starting at 1.`;
       if (problem === "client-port-suffix")

@@ -57,6 +57,7 @@ export const messages = {
       const { name, problem } = finding;
       if (problem === "no-client-port")
         return `设置 ${name}=2181。如果只使用 TLS，改为设置 ZOOKEEPER_SECURE_CLIENT_PORT。`;
+      if (finding.scaled) return uniqueReplicaIdsFix(finding.scaled, confluentImage.variables);
       if (problem === "no-id") return `把每个容器的 ${name} 设为该容器在服务器列表中的序号（从 1 开始）。`;
       if (problem === "client-port-suffix") return `删除 ${name} 每一项中的分号和客户端端口。`;
       const correction = `在所有容器上按以下格式写列表：${formatCorrectedServerList(finding)}。`;

@@ -13,11 +13,11 @@ export const badVariableRule: Rule<"bad-variable"> = {
   tags: ["config-error", "config-line"],
   endsBy: ["later-status"],
   check({ containers }) {
-    const all = containers.flatMap(({ name, setup, badVariables }) =>
-      badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "" })),
+    const all = containers.flatMap(({ name, setup, scaled, badVariables }) =>
+      badVariables.map((one) => ({ ...one, container: name, id: setup?.id ?? "", scaled })),
     );
     return groupBy(all, ({ name, problem, id }) => `${name} ${problem} ${id}`).map((group) => {
-      const [{ name, problem, id, addresses }] = group;
+      const [{ name, problem, id, addresses, scaled }] = group;
       const evidence = group.map((one) => one.evidence);
       const names = group.flatMap(({ container }) => container ?? []);
       return findingFromFiles("error", [], evidence, {
@@ -27,6 +27,7 @@ export const badVariableRule: Rule<"bad-variable"> = {
         id,
         containers: names,
         addresses,
+        ...(problem === "no-id" && scaled && { scaled }),
       });
     });
   },

@@ -1,3 +1,4 @@
+import { formatPodCommand } from "../../../../core/formats/containers/images.ts";
 import { capitalize, list, pluralForm, spellOutCount } from "../../../../core/messages/grammar.en.ts";
 import { type Advice, advice, command, numberSteps } from "../../messages/advice.ts";
 import type { Messages } from "../../messages/catalog.ts";
@@ -166,6 +167,8 @@ export const messages = {
       const myids = `the myid ${pluralForm(ids, "file", "files")} of ${names.of(ids)}`;
       if (pods?.lines)
         return `Set "replicas: ${pods.lines}". To grow the ensemble, raise replicas and extend the server list together, by one server at a time: several empty servers could elect a leader without the data. If a chart or a start script writes the list, set the number there (in the Helm values, or with --servers).`;
+      if (pods?.variable && pods.from !== pods.wanted)
+        return advice`${pods.variable} is the label pod-index, so each pod's id is its number, but the server list needs that number plus ${pods.wanted}. Derive the id from the pod name instead (${command(formatPodCommand(pods.variable, pods.wanted))}). ${correctOldMyid}`;
       if (pods)
         return pods.from === pods.wanted
           ? `The StatefulSet ${pods.set} has ${pods.count} pods, but not every pod has a server line. Add the missing server lines.`

@@ -102,7 +102,7 @@ test("duplicate ids in Kubernetes manifests are reported, unless a script may se
   // Their Services are not in the input.
   expect(await kinds(`${deployment("a", "1")}---\n${deployment("b", "2")}`)).toEqual([4]);
   // A custom start script may set a different id.
-  expect(await kinds(deployment("a", "1", "          command: [start.sh]\n"))).toEqual([0]);
+  expect(await kinds(deployment("a", "1", "          command: [start.sh]\n"))).toEqual([4]);
 });
 
 test("Confluent's image needs semicolons between addresses, and has default limits", async () => {

@@ -3,12 +3,13 @@ import { expect, test } from "vitest";
 import { run } from "../../../../cli/fake-io.ts";
 import { slowTest } from "../../../../support/tiers.ts";
 import { logOf } from "../../support/log-builder.ts";
+import { startScript } from "../../support/manifest-texts.ts";
 
 const service = (name: string, labels: string, more = "  clusterIP: None\n") =>
   `apiVersion: v1\nkind: Service\nmetadata:\n  name: ${name}\nspec:\n${more}  selector:\n    ${labels}\n`;
 const statefulSet = (serviceName: string, env: Readonly<Record<string, string>> = {}) => {
   const variables = Object.entries(env).map(([name, value]) => `            - name: ${name}\n              ${value}\n`);
-  return `apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: zk\nspec:\n  serviceName: ${serviceName}\n  replicas: 3\n  template:\n    metadata:\n      labels:\n        app: zk\n    spec:\n      containers:\n        - name: zookeeper\n          image: zookeeper:3.9\n          command: [start.sh]\n          env:\n${variables.join("")}`;
+  return `apiVersion: apps/v1\nkind: StatefulSet\nmetadata:\n  name: zk\nspec:\n  serviceName: ${serviceName}\n  replicas: 3\n  template:\n    metadata:\n      labels:\n        app: zk\n    spec:\n      containers:\n        - name: zookeeper\n          image: zookeeper:3.9\n  ${startScript}          env:\n${variables.join("")}`;
 };
 const servers = (name: string) => ({
   ZOO_SERVERS: `value: ${[0, 1, 2].map((at) => `server.${at + 1}=zk-${at}.${name}:2888:3888;2181`).join(" ")}`,

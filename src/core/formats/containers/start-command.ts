@@ -1,0 +1,155 @@
+/**
+ * Reads a container's start command, if it has one of a few forms. Any other command may do anything.
+ *
+ *     /docker-entrypoint.sh zkServer.sh start-foreground              the image's own start
+ *     export ZOO_MY_ID=$((${HOSTNAME##*-}+1)); exec ENTRYPOINT        the id is the pod's number plus an offset
+ *     N=${HOSTNAME##*-}; echo $((N+1)) > /data/myid                   the same, through a variable and into the file
+ */
+
+import { joinWords, splitCommands } from "../shell-syntax.ts";
+import { configurableImages, findImageProfile, type ImageProfile } from "./images.ts";
+
+/** A part is undefined if the image's own applies. Kubernetes calls them `command` and `args`. */
+export interface StartCommand {
+  readonly entrypoint?: readonly string[] | undefined;
+  readonly args?: readonly string[] | undefined;
+}
+
+export interface Start {
+  /** Only the "entrypoint" turns variables into zoo.cfg and myid. The "server" is zkServer.sh without it. */
+  readonly runs: "entrypoint" | "server" | "nothing";
+  /** The offset of the id that the image's variable gets. */
+  readonly exported?: number | undefined;
+  readonly written?: { readonly offset: number; readonly file: string } | undefined;
+}
+
+/** An unknown image may be a copy of any known one. */
+export function listPossibleProfiles(image: string | undefined): readonly ImageProfile[] {
+  const known = findImageProfile(image);
+  return known ? [known] : configurableImages;
+}
+
+export function isOwnStart(image: string | undefined, command: StartCommand): boolean {
+  if (!command.entrypoint && !command.args) return true;
+  return listPossibleProfiles(image).some((profile) => {
+    const start = readStart(toScript(listWords(profile, command)), profile, true);
+    return start?.runs === "entrypoint" && start.exported === undefined && !start.written;
+  });
+}
+
+/** An entrypoint drops the image's arguments. Confluent's image has only arguments. */
+export function listWords({ entrypoint: own = "" }: ImageProfile, { entrypoint, args }: StartCommand): string[] {
+  if (entrypoint) return [...entrypoint, ...(args ?? [])];
+  const words = own.split(" ");
+  if (!args) return words;
+  return words.length > 1 ? [...words.slice(0, 1), ...args] : [...args];
+}
+
+/** The shell text that the words run. Undefined if it is not known. */
+export function toScript(words: readonly string[], readFile?: (path: string) => string | undefined) {
+  const [program = "", ...args] = words;
+  if (!/(?:^|\/)(?:ba)?sh$/.test(program)) {
+    const arePlain = words.every((word) => /^[\w./:=,+-]+$/.test(word));
+    return readFile?.(program) ?? (arePlain ? words.join(" ") : undefined);
+  }
+  const last = args.pop() ?? "";
+  if (!args.every((flag) => /^-[ceux]+$/.test(flag))) return undefined;
+  const script = args.join().includes("c") ? last : readFile?.(last);
+  return script && `#!${program}\n${script}`;
+}
+
+/** @param hasIdVariable the container has the image's id variable, so an assignment to it needs no `export` */
+export function readStart(script: string | undefined, profile: ImageProfile, hasIdVariable = false): Start | undefined {
+  if (script === undefined) return undefined;
+  const commands = splitCommands({ text: simplifyChartScript(script), isScript: true });
+  if (commands.some(({ operators, place }) => place !== "shell" || !/^(?:;|&&)?$/.test(operators))) return undefined;
+  const { id } = profile.variables;
+  const offsets = new Map<string, number>();
+  let isExported = hasIdVariable;
+  let written: Start["written"];
+  for (const command of commands) {
+    // Within quotes, `>` is only printed.
+    if (command.words.some((word) => /^"[^"]*>/.test(word.text))) return undefined;
+    const text = joinWords(command.words).replaceAll('"', "");
+    if (/^set -[eux]+$/.test(text)) continue;
+    const [, sum = "", file] = /^echo (.+?) ?> ?(\S+\/myid)$/.exec(text) ?? [];
+    const [, keyword, name, value = sum, rest = ""] = assignment.exec(text) ?? [];
+    const offset = evaluate(value, offsets);
+    if (file !== undefined && offset !== undefined) written = { offset, file };
+    else if (name !== undefined && offset !== undefined && (name === id || !readByImages.test(name))) {
+      offsets.set(name, offset);
+      isExported ||= name === id && (keyword !== undefined || rest !== "");
+    } else if (text === `export ${id}`) isExported = true;
+    else return finish(text, command === commands.at(-1));
+    if (rest !== "") return keyword ? undefined : finish(rest, command === commands.at(-1));
+  }
+  return { runs: "nothing", written };
+
+  function finish(text: string, isLast: boolean): Start | undefined {
+    const runs = classifyProgram(text.replace(/^exec /, ""), profile);
+    return runs && isLast ? { runs, exported: isExported ? offsets.get(id) : undefined, written } : undefined;
+  }
+}
+
+/** With `rest`, the assignment is for that command alone. */
+const assignment = /^(export )?(\w+)=(\$\(\(.*?\)\)|\S+)(?: +(.+))?$/;
+const readByImages = /^(?:ZOO|HOSTNAME$|PATH$)/;
+
+function classifyProgram(text: string, { entrypoint, linkedEntrypoint }: ImageProfile): Start["runs"] | undefined {
+  if (text === entrypoint || text === linkedEntrypoint) return "entrypoint";
+  return /^(?:\S*bin\/)?zkServer\.sh start-foreground$/.test(text) ? "server" : undefined;
+}
+
+/** What a value adds to the pod's number. Undefined if it is anything else. */
+function evaluate(value: string, offsets: ReadonlyMap<string, number>): number | undefined {
+  const sum = /^\$\(\((.*)\)\)$/.exec(value)?.[1]?.replaceAll(" ", "");
+  if (sum === undefined) {
+    if (/^\$\{HOSTNAME##\*-\}$/.test(value)) return 0;
+    const [, bare, braced] = /^\$(?:(\w+)|\{(\w+)\})$/.exec(value) ?? [];
+    return offsets.get(bare ?? braced ?? "");
+  }
+  // A number with a leading zero is octal.
+  const [, before = "0", term = "", after = "0"] = /^(?:([1-9]\d*)\+)?(.+?)([+-](?:0|[1-9]\d*))?$/.exec(sum) ?? [];
+  const offset = evaluate(term.replace(/^(?=\w)/, "$"), offsets);
+  return offset === undefined ? undefined : Number(before) + offset + Number(after);
+}
+
+/** `setup.sh` of Bitnami's chart 13.8.8 takes the number after the last hyphen of the host name. It needs bash. */
+const bitnamiNumber = new RegExp(
+  [
+    String.raw`(?<=^#!.*bash\n[^]*)HOSTNAME="?(?:\$\(hostname -s\)|\x60hostname -s\x60)"?`,
+    String.raw`if \[\[ \$HOSTNAME =~ \(\.\*\)-\(\[0-9\]\+\)\$ \]\]; then`,
+    String.raw`ORD=\$\{BASH_REMATCH\[2\]\}`,
+    "(export ZOO_SERVER_ID=.*)",
+    String.raw`else\s+echo "[\w $]*"\s+exit 1\s+fi`,
+  ].join(String.raw`\s+`),
+);
+/** Around that, it keeps the id of an earlier start, as the official image does. */
+const bitnamiOldId =
+  /if \[\[ -f "(\S+\/myid)" \]\]; then\s+export ZOO_SERVER_ID="\$\(cat \1\)"\s+else\s+(ORD=.*)\s+fi\b/;
+/** cp-zookeeper of confluentinc/cp-helm-charts only replaces the pod's own host with 0.0.0.0. */
+const confluentOwnHost =
+  /ZK_FIX_HOST_REGEX="s\/\$\{HOSTNAME\}\\\.\[\^:\]\*:\/0\.0\.0\.0:\/g"([^`]*)ZOOKEEPER_SERVERS=`echo \$ZOOKEEPER_SERVERS \| sed -e "\$ZK_FIX_HOST_REGEX"`/;
+
+/** Rewrites the charts' scripts to the plain form that has the same effect. */
+function simplifyChartScript(script: string): string {
+  return script
+    .replace(bitnamiNumber, (_, exported) => `ORD=\${HOSTNAME##*-}; ${exported}`)
+    .replace(bitnamiOldId, "$2")
+    .replace(confluentOwnHost, "$1");
+}
+
+/** As the init containers that prepare a volume do, also that of Bitnami's chart. */
+export function onlyPreparesFolders(script: string | undefined): boolean {
+  if (script === undefined || /[>`]|\$\(/.test(script)) return false;
+  const harmless = /^(?:\S*\/)?(?:set|mkdir|(?:xargs (?:-r )?)?ch(?:own|mod)|find(?!.* -(?:exec|ok|f)))(?: |$)/;
+  return splitCommands({ text: script, isScript: true }).every(({ words }) => harmless.test(joinWords(words)));
+}
+
+/** The options of `start-zookeeper`, from the image of Kubernetes' tutorial (kow3ns/kubernetes-zookeeper). */
+export function readTutorialOptions(script = ""): Map<string, string> | undefined {
+  const [only, ...others] = splitCommands({ text: script, isScript: true });
+  const text = joinWords(only?.words ?? []);
+  if (others.length > 0 || !/^(?:exec )?(?:\S*\/)?start-zookeeper(?: --\w+=[\w./-]+)+$/.test(text)) return undefined;
+  return new Map(Array.from(text.matchAll(/ --(\w+)=(\S+)/g), ([, name = "", value = ""]) => [name, value]));
+}

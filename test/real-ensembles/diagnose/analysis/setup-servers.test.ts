@@ -1,0 +1,356 @@
+/** Without logs, exit code 0 proves each server's id, list and data folder. */
+import { execFileSync } from "node:child_process";
+import * as fc from "fast-check";
+import { describe, expect, test } from "vitest";
+import { parse, stringify } from "yaml";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleRuns, slowTest } from "../../../support/tiers.ts";
+import { composeFile, images, officialServices, serverLines, services } from "../support/compose-builder.ts";
+import { headlessService, joinDocuments } from "../support/manifest-texts.ts";
+
+type Fields = Record<string, unknown>;
+type Files = Record<string, string>;
+
+async function summarize(files: Files, ...options: string[]): Promise<string> {
+  const { code, out } = await run(["diagnose", ...Object.keys(files), "--json", ...options], { files });
+  const { verdict, findings } = JSON.parse(out);
+  const unknown = verdict.doubt?.lines?.map((line: Fields) => line["unknown"]) ?? [verdict.doubt?.what ?? []].flat();
+  const causes = findings.flatMap(({ kind, explained }: Fields) => (explained ? [] : kind));
+  return [code, ...new Set([...causes, ...unknown])].join(" ");
+}
+
+async function report(files: Files, ...options: string[]): Promise<string> {
+  return (await run(["diagnose", ...Object.keys(files), ...options], { files })).out.replace(/\s+/g, " ");
+}
+
+const own = "/docker-entrypoint.sh zkServer.sh start-foreground";
+const number = `\${HOSTNAME##*-}`;
+const bash = (script: string) => ["bash", "-c", script];
+const exporting = (offset: number) => bash(`export ZOO_MY_ID=$((${number}+${offset})); exec ${own}`);
+const writeMyid = `echo $((${number} + 1)) > /data/myid`;
+const lines = (firstId = 1, firstPod = 0, domain = "peers") =>
+  [0, 1, 2].map((at) => `server.${firstId + at}=zk-${firstPod + at}.${domain}:2888:3888;2181`);
+const list = (...args: Parameters<typeof lines>) => ({ name: "ZOO_SERVERS", value: lines(...args).join(" ") });
+const addresses = [0, 1, 2].map((pod) => `zk-${pod}.peers:2888:3888`);
+const fromField = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
+const podIndex = fromField("ZOO_MY_ID", "metadata.labels['apps.kubernetes.io/pod-index']");
+const zooCfg = (dataDir = "/data") =>
+  ["tickTime=2000", "initLimit=10", "syncLimit=5", `dataDir=${dataDir}`, ...lines(), ""].join("\n");
+
+interface Parts {
+  readonly container?: Fields;
+  readonly pod?: Fields;
+  readonly spec?: Fields;
+  readonly data?: Fields;
+}
+
+/** A working ensemble, unless the parts change it. */
+function manifest({ container, pod, spec, data }: Parts): Files {
+  const server = { name: "zk", image: images.official, command: exporting(1), env: [list()], ...container };
+  const set = { serviceName: "peers", replicas: 3, template: { spec: { containers: [server], ...pod } }, ...spec };
+  const objects: Fields[] = [{ apiVersion: "apps/v1", kind: "StatefulSet", metadata: { name: "zk" }, spec: set }];
+  if (data) objects.push({ apiVersion: "v1", kind: "ConfigMap", metadata: { name: "files" }, data });
+  return { "zk.yaml": joinDocuments(...objects.map((one) => stringify(one, { lineWidth: 0 }))) };
+}
+
+const dataMount = { name: "data", mountPath: "/data" };
+const filesVolume = { name: "files", configMap: { name: "files" } };
+const claims = { volumeClaimTemplates: [{ metadata: { name: "data" } }] };
+
+function withConfig(
+  command: string[] | undefined,
+  { path = "/conf/zoo.cfg", dataDir = "/data", pod = {} } = {},
+): Parts {
+  const volumeMounts = [dataMount, { name: "files", mountPath: path, subPath: "zoo.cfg" }];
+  return {
+    container: { command, env: undefined, volumeMounts },
+    pod: { volumes: [filesVolume], ...pod },
+    spec: claims,
+    data: { "zoo.cfg": zooCfg(dataDir) },
+  };
+}
+
+const init = (script: string, volumeMounts = [dataMount]) => ({
+  initContainers: [{ name: "init", image: "busybox", command: bash(script), volumeMounts }],
+});
+
+const withInit = (pod: Fields): Parts => ({ container: { volumeMounts: [dataMount] }, pod, spec: claims });
+
+describe("the id and the list of a StatefulSet's pods", () => {
+  test.each<[string, Parts, string]>([
+    ["the suggested command", {}, "0"],
+    ["a wrong offset", { container: { command: exporting(0) } }, "1 not-in-list"],
+    [
+      "ordinals from 1",
+      { container: { command: exporting(0), env: [list(1, 1)] }, spec: { ordinals: { start: 1 } } },
+      "0",
+    ],
+    ["the label pod-index", { container: { command: undefined, env: [list(0), podIndex] } }, "0"],
+    ["that label, and a list from 1", { container: { command: undefined, env: [list(), podIndex] } }, "1 not-in-list"],
+    ["the image's own command, spelt out", { container: { command: own.split(" "), env: [list(0), podIndex] } }, "0"],
+    [
+      "the suggested script as args, which run too late",
+      { container: { command: undefined, args: exporting(1) } },
+      "4 id",
+    ],
+    [
+      "an id that is not exported",
+      { container: { command: bash(`ZOO_MY_ID=$((${number}+1)); exec ${own}`) } },
+      "1 duplicate-sid",
+    ],
+    [
+      "an assignment to a variable of the pod",
+      {
+        container: {
+          command: bash(`ZOO_MY_ID=$((${number}+1)); ${own}`),
+          env: [list(), { name: "ZOO_MY_ID", value: "1" }],
+        },
+      },
+      "0",
+    ],
+    [
+      "a redirection that is only printed",
+      { container: { command: bash(`echo "$((${number}+1)) > /data/myid"; ${own}`) } },
+      "4 id",
+    ],
+    ["a script file of the image", { container: { command: ["/start.sh"] } }, "4 id"],
+    ["a further command", { container: { command: bash(`${writeMyid}; ./more; exec ${own}`) } }, "4 id"],
+    ["the host's network, and so its name", { pod: { hostNetwork: true } }, "4 id"],
+    ["no entrypoint", { container: { command: bash(`${writeMyid}; exec zkServer.sh start-foreground`) } }, "4 list"],
+    ["no entrypoint, but a zoo.cfg", withConfig(bash(`${writeMyid}; exec zkServer.sh start-foreground`)), "0"],
+    ["a zoo.cfg in a folder that is not read", withConfig(exporting(1), { path: "/etc/zoo.cfg" }), "4 list"],
+    ["a zoo.cfg with another dataDir", withConfig(exporting(1), { dataDir: "/zk" }), "1 myid-missing"],
+    ["a zoo.cfg, and the default id", withConfig(undefined), "1 duplicate-sid"],
+    ["an init container that writes myid", withConfig(undefined, { pod: init(writeMyid) }), "0"],
+    ["one that lacks the volume", withConfig(undefined, { pod: init(writeMyid, []) }), "4 id"],
+    ["one that may copy a myid", withInit(init("cp -r /seed/. /data")), "4 id"],
+    ["one that cannot reach the data", withInit(init("cp -r /seed/. /data", [])), "0"],
+    ["one that only prepares the folder", withInit(init("mkdir -p /data/log && chown -R 1000:1000 /data")), "0"],
+    ["a hook", { container: { lifecycle: { postStart: { exec: { command: ["/hook.sh"] } } } } }, "4 id"],
+    ["a placeholder in the hosts", { container: { env: [list(1, 0, "peers.$(NS).svc")] } }, "0"],
+    [
+      "that, and an unknown script",
+      { container: { command: ["/go.sh"], env: [list(1, 0, "peers.$(NS).svc")] } },
+      "4 id",
+    ],
+    [
+      "two lines that name each other's pod",
+      { container: { env: [{ ...list(), value: list().value.replace(/zk-([01])/g, (_, pod) => `zk-${1 - pod}`) }] } },
+      "1 no-such-host",
+    ],
+    [
+      "a wrong offset, and hosts outside the cluster",
+      { container: { command: exporting(0), env: [{ ...list(), value: serverLines("10.0.0.") }] } },
+      "1 not-in-list",
+    ],
+  ])("with %s", async (_, parts, expected) => {
+    expect(await summarize(manifest(parts))).toBe(expected);
+  });
+
+  const bitnami = (offset: number, last = "exec /entrypoint.sh /run.sh"): Parts => ({
+    container: {
+      image: images.bitnami,
+      command: ["/scripts/setup.sh"],
+      env: [{ name: "ZOO_SERVERS", value: addresses.join(" ") }],
+      volumeMounts: [{ name: "files", mountPath: "/scripts" }],
+    },
+    pod: { volumes: [filesVolume] },
+    data: {
+      "setup.sh": [
+        "#!/bin/bash",
+        'if [[ -f "/bitnami/zookeeper/data/myid" ]]; then',
+        'export ZOO_SERVER_ID="$(cat /bitnami/zookeeper/data/myid)"',
+        "else",
+        'HOSTNAME="$(hostname -s)"',
+        "if [[ $HOSTNAME =~ (.*)-([0-9]+)$ ]]; then",
+        `ORD=\${BASH_REMATCH[2]}`,
+        `export ZOO_SERVER_ID="$((ORD + ${offset} ))"`,
+        'else\necho "No number"\nexit 1\nfi\nfi',
+        last,
+      ].join("\n"),
+    },
+  });
+  const confluent = (offset: number): Parts => ({
+    container: {
+      image: images.confluent,
+      command: bash(
+        [
+          `ZK_FIX_HOST_REGEX="s/\${HOSTNAME}\\.[^:]*:/0.0.0.0:/g"`,
+          `ZOOKEEPER_SERVER_ID=$((${number}+${offset})) \\`,
+          'ZOOKEEPER_SERVERS=`echo $ZOOKEEPER_SERVERS | sed -e "$ZK_FIX_HOST_REGEX"` \\',
+          "/etc/confluent/docker/run",
+        ].join("\n"),
+      ),
+      env: [
+        { name: "ZOOKEEPER_SERVERS", value: addresses.join(";") },
+        { name: "ZOOKEEPER_CLIENT_PORT", value: "2181" },
+        fromField("ZOOKEEPER_SERVER_ID", "metadata.name"),
+      ],
+    },
+  });
+  const tutorial = (script: string): Parts => ({
+    container: { image: "registry.k8s.io/kubernetes-zookeeper:1.0-3.4.10", command: ["sh", "-c", script], env: [] },
+  });
+
+  test.each<[string, Parts, string]>([
+    ["Bitnami's chart", bitnami(1), "0"],
+    ["Bitnami's chart with another offset", bitnami(4), "1 not-in-list"],
+    ["Bitnami's chart with another end", bitnami(1, "sleep infinity"), "4 id"],
+    ["Confluent's chart", confluent(1), "0"],
+    ["Confluent's chart with another offset", confluent(2), "1 not-in-list"],
+    ["the tutorial", tutorial("start-zookeeper --servers=3 --heap=512M"), "0"],
+    ["the tutorial after another command", tutorial("./prepare; start-zookeeper --servers=3"), "4 id"],
+  ])("with the script of %s", async (_, parts, expected) => {
+    expect(await summarize(manifest(parts))).toBe(expected);
+  });
+
+  slowTest("a script gets 0 exactly if bash gives each pod the id of its line", async () => {
+    const scripts = fc
+      .record({
+        term: fc.constantFrom(number, "N", "$N", `\${N}`),
+        offset: fc.integer({ min: -1, max: 3 }),
+        space: fc.constantFrom("", " "),
+        separator: fc.constantFrom("; ", " && ", "\n"),
+        use: fc.constantFrom("export ZOO_MY_ID=@", 'export ZOO_MY_ID="@"', "ID=@; export ZOO_MY_ID=$ID", "ZOO_MY_ID=@"),
+      })
+      .map(({ term, offset, space, separator, use }) => {
+        const sum = `$((${[term, offset < 0 ? "-" : "+", Math.abs(offset)].join(space)}))`;
+        return [`N=${number}`, use.replace("@", () => sum), ""].join(separator);
+      });
+    const property = fc.asyncProperty(scripts, fc.nat(2), fc.nat(2), async (script, start, firstId) => {
+      const printed = execFileSync("bash", ["-c", `HOSTNAME=zk-${start}; ${script}printenv ZOO_MY_ID || true`]);
+      const container = { command: bash(`${script}exec ${own}`), env: [list(firstId, start)] };
+      const summary = await summarize(manifest({ container, spec: { ordinals: { start } } }));
+      expect(summary[0]).toBe(String(printed) === `${firstId}\n` ? "0" : "1");
+    });
+    await fc.assert(property, sampleRuns(80));
+  });
+
+  test.each<[string, Fields]>([
+    ["pod-index does not fit the list", { command: undefined, env: [list(2), podIndex] }],
+    [
+      "Confluent's image has no id",
+      {
+        ...confluent(1).container,
+        command: undefined,
+        env: (confluent(1).container as { env: Fields[] }).env.slice(0, 2),
+      },
+    ],
+  ])("the command in the fix gives 0 if %s", async (_, container) => {
+    const { command } = parse(/command: \[.*?'\]/.exec(await report(manifest({ container })))?.[0] ?? "");
+    expect(await summarize(manifest({ container: { ...container, command } }))).toBe("0");
+  });
+});
+
+test.each<[string, Fields, Fields, string]>([
+  ["an emptyDir", { emptyDir: {} }, {}, "0"],
+  ["an ephemeral volume", { ephemeral: { volumeClaimTemplate: {} } }, {}, "0"],
+  ["a hostPath", { hostPath: { path: "/srv/zk" } }, {}, "0"],
+  ["one claim", { persistentVolumeClaim: { claimName: "one" } }, {}, "1 shared-folder"],
+  ["one subpath of a claim", { persistentVolumeClaim: { claimName: "one" } }, { subPath: "zk" }, "1 shared-folder"],
+  ["a subpath for each pod", { persistentVolumeClaim: { claimName: "one" } }, { subPathExpr: "$(POD)" }, "0"],
+  ["an unknown subpath", { persistentVolumeClaim: { claimName: "one" } }, { subPathExpr: "$(NODE)" }, "4 folder"],
+  ["one NFS path", { nfs: { server: "files", path: "/zk" } }, {}, "1 shared-folder"],
+  ["a volume of another type", { csi: { driver: "example" } }, {}, "4 folder"],
+])("the data of a StatefulSet is on %s", async (_, volume, mount, expected) => {
+  const env = [list(), fromField("POD", "metadata.name"), fromField("NODE", "spec.nodeName")];
+  const container = { env, volumeMounts: [{ ...dataMount, ...mount }] };
+  expect(await summarize(manifest({ container, pod: { volumes: [{ name: "data", ...volume }] } }))).toBe(expected);
+});
+
+describe("containers", () => {
+  test.each<[Fields, string]>([
+    [{ command: "zkServer.sh start-foreground" }, "0"],
+    [{ entrypoint: own.split(" ") }, "0"],
+    [{ command: null }, "0"],
+    [{ entrypoint: "/docker-entrypoint.sh" }, "4 id"],
+    [{ entrypoint: ["zkServer.sh", "start-foreground"] }, "4 id"],
+    [{ command: "sleep infinity" }, "4 id"],
+    [{ networks: { default: { use_service_name_alias: true } } }, "0"],
+    [{ networks: { default: { use_service_name_alias: false } } }, "1 no-such-host"],
+  ])("Compose services with %j", async (fields, expected) => {
+    expect(await summarize(composeFile(officialServices({}, fields)))).toBe(expected);
+  });
+
+  test.each([
+    ["> /dev/null", "0"],
+    ["zkServer.sh start-foreground", "0"],
+    ["sleep infinity", "4 id"],
+  ])("docker run with %s after the image", async (rest, expected) => {
+    const start = (id: number) =>
+      `docker run -d --name zk${id} --network zk -e ZOO_MY_ID=${id} -e ZOO_SERVERS="${serverLines()}" zookeeper:3.9 ${rest}\n`;
+    expect(await summarize({ "up.sh": [1, 2, 3].map(start).join("") })).toBe(expected);
+  });
+
+  test.each([
+    [serverLines(), "4 container-list"],
+    ["zk1:2181,zk2:2181 at 12:30:00", "1 no-server-list"],
+    ["12:30:00 13:30:00", "0"],
+  ])("with neither ids nor a list, but %s in a variable that the image does not read", async (PEERS, expected) => {
+    const files = composeFile(services(() => ({ image: images.official, environment: { PEERS } })));
+    expect(await summarize(files)).toBe(expected);
+  });
+
+  test("only the container itself finds the first label of its dotted hostname", async () => {
+    const define = (list: (id: number) => string) =>
+      services((id) => ({
+        image: images.official,
+        hostname: `own${id}.example.test`,
+        environment: { ZOO_MY_ID: id, ZOO_SERVERS: list(id) },
+      }));
+    expect(await summarize(composeFile(define((id) => serverLines().replace(`zk${id}`, `own${id}`))))).toBe("0");
+    expect(await summarize(composeFile(define(() => serverLines("own"))))).toBe("1 no-such-host");
+  });
+});
+
+describe("the doubt about a start command", () => {
+  const scripted = manifest({ container: { command: ["/start.sh"] } });
+
+  test.each(["en", "zh-CN"])("names the commands that show the id and the list, in %s", async (language) => {
+    const text = await report(scripted, "--lang", language);
+    expect(text).toContain("kubectl exec zk-0 -- cat /data/myid");
+    expect(text).toContain("kubectl exec zk-0 -- cat /conf/zoo.cfg");
+    expect(text).toContain("--ignore start-command");
+    const services = composeFile(officialServices({}, { command: "up.sh" }));
+    expect(await report(services, "--lang", language)).toContain("docker compose exec zk1 cat /data/myid");
+  });
+
+  test("ends with the output of these commands", async () => {
+    const myids = { "zk-0/myid": "1\n", "zk-1/myid": "2\n", "zk-2/myid": "3\n" };
+    expect(await summarize({ ...scripted, ...myids })).toBe("4 list");
+    expect(await summarize({ ...scripted, "zoo.cfg": zooCfg() })).toBe("4 id");
+    expect(await summarize({ ...scripted, ...myids, "zoo.cfg": zooCfg() })).toBe("0");
+  });
+
+  test("stays for the ids if a zoo.cfg stands for a list that the script writes", async () => {
+    const files = { ...manifest({ container: { command: ["/start.sh"], env: [] } }), "zoo.cfg": zooCfg() };
+    expect(await summarize(files)).toBe("4 id");
+  });
+
+  const shared = { volumes: [{ name: "data", persistentVolumeClaim: { claimName: "one" } }] };
+
+  test.each<[string, Files, string]>([
+    ["a pod's script", scripted, "0"],
+    [
+      "a script that writes the list",
+      { ...manifest({ container: { command: ["/start.sh"], env: [] } }), "peers.yaml": headlessService },
+      "0",
+    ],
+    ["an unknown image's own start", manifest({ container: { image: "acme/zookeeper", command: undefined } }), "0"],
+    ["a command of Compose", composeFile(officialServices({}, { command: "up.sh" })), "0"],
+    ["no wrong offset", manifest({ container: { command: exporting(0) } }), "1 not-in-list"],
+    [
+      "no shared claim",
+      manifest({ container: { command: ["/go.sh"], volumeMounts: [dataMount] }, pod: shared }),
+      "4 folder",
+    ],
+    ["no unset variable", composeFile(officialServices({ ZOO_MY_ID: "$ID" })), "4 id"],
+    [
+      "no unset variable of a pod",
+      manifest({ container: { command: undefined, envFrom: [{ secretRef: { name: "s" } }] } }),
+      "4 id",
+    ],
+  ])("--ignore start-command accepts %s", async (_, files, expected) => {
+    expect(await summarize(files, "--ignore", "start-command")).toBe(expected);
+  });
+});
