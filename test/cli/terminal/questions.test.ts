@@ -243,7 +243,7 @@ sampleEach([
   ["为什么每台服务器一开始都投给自己？", "knows only its own data"],
   ["is an epoch like a term in Raft?", "raises the term before it asks for votes"],
   ["how is Zab different from Raft?", "How do Zab and Raft differ?"],
-  ["zxid相同怎么办", "On a tie, the highest id won"],
+  ["zxid相同怎么办", "then the newest write, then the highest id"],
   ["does the highest id always win?", '"The largest server id always wins."'],
 ])("%s gets the start of an entry of rules, and a command that prints it too", async (line, start) => {
   const [, , answered = ""] = await typeLines("simulate --play", ["99", line]);
