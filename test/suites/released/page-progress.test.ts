@@ -35,6 +35,14 @@ test("new answers and steps join the unfinished answers of 2.0.0, and empty ones
   });
 });
 
+test("a solution stays through later moves, and through the solutions of other exercises", () => {
+  useStorage({});
+  saveProgress({ steps: { noMajority: "fail-1@0" }, solutions: { noMajority: "fail-1@0" } });
+  saveProgress({ steps: { noMajority: "" }, solutions: {} });
+  saveProgress({ solutions: { observers: "fail-4@0" } });
+  expect(loadProgress()).toMatchObject({ steps: {}, solutions: { noMajority: "fail-1@0", observers: "fail-4@0" } });
+});
+
 test.each([
   "",
   "{",

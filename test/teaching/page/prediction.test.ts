@@ -1,4 +1,5 @@
 import { expect, test } from "vitest";
+import type { Scene } from "../../../src/core/render/animation.ts";
 import { pageMessagesOf } from "../../../src/teaching/html-export/translations.ts";
 import { createSceneQuestion, pictureQuestion } from "../../../src/teaching/page/prediction.ts";
 import { sample } from "../../support/tiers.ts";
@@ -32,3 +33,13 @@ test.each(sample(zooKeeperScenarios))(
     }
   },
 );
+
+test("of two votes on their way to one server, the picture has only the one that is asked about", () => {
+  const { scenes } = runOnPage("five-server-restart").animation("en");
+  const at = scenes.findIndex(({ focus }) => focus?.kind === "received");
+  const [scene, next] = scenes.slice(at - 1) as [Scene, Scene];
+  const asked = pictureQuestion(scene, next).flights ?? [];
+  expect(asked.map(({ text }) => text)).toContain(next.focus?.vote);
+  const flights = [...(next.flights ?? []), ...asked.map((flight) => ({ ...flight, text: "(9, 9)" }))];
+  expect(pictureQuestion(scene, { ...next, flights }).flights).toEqual(asked);
+});
