@@ -21,10 +21,16 @@ export const large = { servers: 101, leader: 101, steps: [{ fail: [101] }] };
 export async function writeLongTrace(zk, description, file) {
   const cluster = await zk.readScenario(JSON.stringify(description), "bench.json");
   const events = [];
-  const result = zk.simulate(cluster, (event) => events.push(zk.encodeLine(event)));
+  const result = zk.simulate(cluster, (event) => events.push(event));
   const fd = openSync(file, "w");
   writeSync(fd, zk.encodeLine(zk.traceHeader(cluster)));
-  for (let left = lines - 2; left > 0; left -= events.length) writeSync(fd, events.slice(0, left).join(""));
-  writeSync(fd, zk.encodeLine(result));
+  // The reader refuses a trace whose time goes back, or that has more events than its result counts.
+  let startMs = 0;
+  for (let left = lines - 2; left > 0; left -= events.length) {
+    const repeated = events.slice(0, left).map((event) => zk.encodeLine({ ...event, t: startMs + event.t }));
+    writeSync(fd, repeated.join(""));
+    startMs += result.t;
+  }
+  writeSync(fd, zk.encodeLine({ ...result, t: startMs, events: lines - 2 }));
   closeSync(fd);
 }
