@@ -98,7 +98,11 @@ describe("table on a trace with one changed field or line", () => {
     (await run(["table", "-"], { stdin: lines.join("\n") })).err.replace("zk-elect: -:", "");
 
   test.each([
-    ["reports no error for another protocol's header", () => [race?.[0] ?? "", ...(raft ?? []).slice(1)], /^$/],
+    [
+      "refuses the events under another protocol's header",
+      () => [race?.[0] ?? "", ...(raft ?? []).slice(1)],
+      /^1: lines are missing from the trace, and its header gives a different run/,
+    ],
     [
       "names an unknown protocol",
       () => raft?.map((line) => line.replace('"protocol":"raft"', '"protocol":"rafft"')),
