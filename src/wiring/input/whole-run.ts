@@ -22,9 +22,9 @@ export async function findWholeRun(
   record: LineRecord,
   otherRun: ErrorCode,
 ): Promise<WholeRun | undefined> {
-  const { gap, extraEvents } = record;
+  const { gap, extraEvents, resultPlace } = record;
   if (gap) throw new InputError([{ file, line: gap.place, fault: ["gapInLogTrace", gap.expected, gap.found] }]);
-  if (extraEvents > 0) throw new InputError([{ file, fault: ["extraEvents", extraEvents] }]);
+  if (extraEvents > 0) throw new InputError([{ file, line: resultPlace, fault: ["extraEvents", extraEvents] }]);
   if (header.source === "log" || record.hasStatedCount) return undefined;
   const protocol = await loadProtocol(header.protocol);
   const run = orRefusal(() => {

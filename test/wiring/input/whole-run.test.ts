@@ -135,7 +135,9 @@ test("a trace with any event twice is refused", async () => {
     expect(await tell("table", trace.toSpliced(at, 0, trace[at] ?? ""))).toMatchObject({
       code: 2,
       out: "",
-      err: expect.stringContaining("my run.ndjson: the trace has 1 event more than its result counts"),
+      err: expect.stringContaining(
+        `my run.ndjson:${trace.length + 1}: the trace has 1 event more than its result counts`,
+      ),
     });
   });
   await fc.assert(law, sampleRuns(100));
@@ -164,7 +166,9 @@ describe("a trace from logs", async () => {
     expect((await tell("explain", doubled)).err).toContain("my run.ndjson:5: expected traceLine 5, found 4");
   });
 
-  test.each(["table", "explain"])("shows one server with the option that the refusal of %s names", async (view) => {
+  test.each(["table", "explain"])("shows one server in %s, as the refusal says", async (view) => {
+    const { err } = await tell("quiz -f markdown", logTrace.toSpliced(3, 1));
+    expect(err).toContain("table and explain show one server with --server");
     expect(await tell(`${view} --server 5`, logTrace)).toMatchObject({ code: 0, out: expect.stringContaining("S5") });
   });
 
@@ -173,6 +177,14 @@ describe("a trace from logs", async () => {
     const withRemark = logTrace.toSpliced(3, 0, '{"type":"remark","text":"mine"}');
     const { out } = await tell("table", logTrace);
     expect(await tell("table", withRemark)).toMatchObject({ code: 0, out });
+  });
+
+  test("has no gap at a numbered event of a later release, or at a remark that cites a line", async () => {
+    const later = logTrace.with(3, '{"type":"weather","t":0,"traceLine":4}');
+    const cited = logTrace.toSpliced(4, 0, '{"type":"remark","traceLine":4}');
+    for (const lines of [later, cited]) expect(await tell("table", lines)).toMatchObject({ code: 0, err: "" });
+    const unnumbered = logTrace.with(3, '{"type":"hidden"}');
+    expect((await tell("table", unnumbered)).err).toContain("expected traceLine 4, found 5");
   });
 
   test("is copied with its gaps by table --json", async () => {

@@ -17,6 +17,8 @@ export class LineRecord {
   readonly fingerprints: number[] = [];
   /** How many lines of the file come before the first event. An indented header has many. */
   headerLines = 0;
+  /** The line of a simulation's result. */
+  resultPlace = 0;
   gap: Gap | undefined;
   /** The lines of the trace's protocol. Set it before the first event. */
   schemas: ReadonlyMap<string, LineSchema> = new Map();
@@ -27,17 +29,16 @@ export class LineRecord {
   #states = new Map<number, ServerState>();
   #skipsState = false;
 
-  /** @param line undefined for an event of unknown type */
-  add(line: AnyLine | undefined, place: number): void {
-    if (line && isHeader(line)) {
+  /** @param line may be an event of unknown type, whose fields are not validated */
+  add(line: AnyLine, place: number): void {
+    if (isHeader(line)) {
       this.#isFromLogs = line.source === "log";
       this.#states = knownInitialStates(line);
       return;
     }
     this.headerLines ||= place - 1;
-    if (!line || !this.schemas.has(line.type)) return;
     if (this.#isFromLogs) this.#followNumber(line, place);
-    else this.#addSimulated(line);
+    else if (this.schemas.has(line.type)) this.#addSimulated(line, place);
   }
 
   fingerprintOf(line: AnyLine): number {
@@ -60,24 +61,25 @@ export class LineRecord {
     return events === undefined ? this.#skipsState : this.#eventCount < events;
   }
 
-  /** Up to 3.2.0, lines have no number. */
+  /** Up to 3.2.0, lines have no number. An unknown event with the next number is a later release's; any other is the user's. */
   #followNumber(line: AnyLine, place: number): void {
     const { traceLine } = line as { readonly traceLine?: number };
     if (traceLine === undefined) return;
     const expected = this.#lastTraceLine + 1;
-    if (traceLine !== expected) this.gap ??= { place, expected, found: traceLine };
-    this.#lastTraceLine = traceLine;
+    if (traceLine === expected) this.#lastTraceLine = traceLine;
+    else if (this.schemas.has(line.type)) this.gap ??= { place, expected, found: traceLine };
   }
 
-  #addSimulated(line: AnyLine): void {
+  #addSimulated(line: AnyLine, place: number): void {
     this.fingerprints.push(this.fingerprintOf(line));
-    if (isResult(line)) this.#addResult(line);
+    if (isResult(line)) this.#addResult(line, place);
     else this.#eventCount++;
     if (line.type === "state") this.#changeState(line as RoleEvent);
   }
 
-  #addResult(result: AnyResult): void {
+  #addResult(result: AnyResult, place: number): void {
     this.#result = result;
+    this.resultPlace = place;
     for (const { sid, state } of result.servers) this.#changeState({ sid, from: state, to: state });
   }
 
