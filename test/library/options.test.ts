@@ -1,3 +1,4 @@
+import { readFileSync } from "node:fs";
 import { gzipSync } from "node:zlib";
 import { describe, expect, test } from "vitest";
 import * as zk from "../../src/index.ts";
@@ -43,6 +44,17 @@ describe("an unknown option", () => {
   test("without a value is not given", async () => {
     expect(await zk.table(scenario, { blank: undefined } as never)).toBe(await zk.table(scenario));
   });
+});
+
+test("table applies the options that change the scenario", async () => {
+  const options = { protocol: "raft", set: ["raft.preVote=true"] };
+  expect(await zk.table(scenario, options)).toBe(await zk.table(await zk.run(scenario, options)));
+});
+
+test("a log that can be unpacked only in part is diagnosed as an excerpt", async () => {
+  const log = gzipSync(readFileSync("fixtures/logs/leader-crash/zookeeper-5.log"));
+  const report = await zk.diagnose({ "zk5.log.gz": Buffer.concat([log, log]) }, { format: "json" });
+  expect(JSON.parse(report).verdict).toEqual({ kind: "undecided", doubt: { why: "excerpt" } });
 });
 
 describe("a configuration that can be unpacked only in part", () => {

@@ -122,9 +122,9 @@ test.each([crash, `--servers 3 --leader 3 --fail 3 --protocol raft`])(
   async (flags) => {
     const [header = "", ...rest] = await simulate(flags);
     const tagged = without(rest, "state").map((line) => {
-      const { vote, servers, ...event } = JSON.parse(line);
+      const { vote, was, servers, ...event } = JSON.parse(line);
       const tag = (value: unknown) => (value?.constructor === Object ? { ...value, run: "monday", index: 7 } : value);
-      return JSON.stringify({ ...event, vote: tag(vote), servers: servers?.map(tag), run: 1 });
+      return JSON.stringify({ ...event, vote: tag(vote), was: tag(was), servers: servers?.map(tag), run: 1 });
     });
     expect((await tell("table", [header, ...tagged])).out).toBe((await tell("table", [header, ...rest])).out);
   },
@@ -157,6 +157,11 @@ describe("a trace from logs", async () => {
       });
     });
     await fc.assert(law, sampleRuns(100));
+  });
+
+  test("is refused if it has its result, but not the events just before it", async () => {
+    const { code, err } = await tell("explain", logTrace.toSpliced(9, logTrace.length - 10));
+    expect([code, err]).toEqual([2, expect.stringContaining(`expected traceLine 10, found ${logTrace.length}`)]);
   });
 
   test("is refused if it has a gap and no result, or a line twice", async () => {
