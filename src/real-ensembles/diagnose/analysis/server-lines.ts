@@ -36,12 +36,22 @@ import { listSetupServers, type SetupServer } from "./setup-servers.ts";
 /**
  * - "self": the host, such as localhost, is the container that has the list
  * - "no-name", "bridge": no container has the name, or the default bridge does not resolve it
+ * - "no-alias": the service with that name has `use_service_name_alias: false`
  * - "no-network": the container at one end has `network_mode: none`
  * - "elsewhere": the container with the id is known, and the line does not lead to it
  * - "no-myid": the image writes the id into a folder that zoo.cfg does not name
  */
 type No =
-  "self" | "no-name" | "bridge" | "other-network" | "no-network" | "elsewhere" | "stopped" | "no-list" | "no-myid";
+  | "self"
+  | "no-name"
+  | "no-alias"
+  | "bridge"
+  | "other-network"
+  | "no-network"
+  | "elsewhere"
+  | "stopped"
+  | "no-list"
+  | "no-myid";
 
 /** The reason for a yes is the container that the line leads to, which is `Link.to`. */
 type Answer =
@@ -250,8 +260,9 @@ function followName(question: Question): Destination {
   if (hasNoNetwork(from) || (holder && hasNoNetwork(holder))) return no("no-network");
   if (!placement.networks.keys().some(hasNames)) return no("bridge");
   const namesake = site.placements.find(({ name }) => name === host);
-  const isApart = namesake?.networks.keys().every((network) => !placement.networks.has(network));
-  return isApart ? no("other-network") : no("no-name");
+  if (!namesake) return no("no-name");
+  const isNear = namesake.networks.keys().some((network) => hasNames(network) && placement.networks.has(network));
+  return isNear && namesake.profiles ? no("no-alias") : no("other-network");
 }
 
 export const hasNoNetwork = ({ placement }: SetupServer) => placement.networks.has(noNetwork);

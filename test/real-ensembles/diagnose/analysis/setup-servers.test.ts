@@ -291,6 +291,22 @@ describe("containers", () => {
     expect(await summarize(files)).toBe(expected);
   });
 
+  test.each(["en", "zh-CN"])(
+    "a service without its name is told why, in %s, and an alias repairs it",
+    async (language) => {
+      const define = (aliasesOf: (id: number) => string[]) =>
+        services((id) => ({
+          image: images.official,
+          environment: { ZOO_MY_ID: id, ZOO_SERVERS: serverLines() },
+          networks: { default: { use_service_name_alias: false, aliases: aliasesOf(id) } },
+        }));
+      const text = await report(composeFile(define(() => [])), "--lang", language);
+      expect(text).toContain("use_service_name_alias");
+      expect(text).not.toContain("bridge");
+      expect(await summarize(composeFile(define((id) => [`zk${id}`])))).toBe("0");
+    },
+  );
+
   test("only the container itself finds the first label of its dotted hostname", async () => {
     const define = (list: (id: number) => string) =>
       services((id) => ({

@@ -20,10 +20,11 @@ export type ContainerDetail =
       readonly addresses: readonly string[];
     }
   /**
-   * `server.N` lines name hosts at which the other servers cannot be reached. There are four cases:
+   * `server.N` lines name hosts at which the other servers cannot be reached. There are these cases:
    * - `self` is true: the names refer to the local host
    * - `isolated` is present: the hosts are on another Docker network
    * - `missed` is present: the hosts do not lead to the containers that have these ids
+   * - `hasNoAlias` is present: the services do not answer to their names
    * - otherwise: the names match none of the containers in `known`
    */
   | {
@@ -41,6 +42,8 @@ export type ContainerDetail =
       readonly isolated?: readonly string[];
       /** Present if the containers in `isolated` have `network_mode: none`. */
       readonly hasNoNetwork?: true;
+      /** Present if the hosts are the names of Compose services that have `use_service_name_alias: false`. */
+      readonly hasNoAlias?: true;
       /** The names of the containers that have the server ids in `ids`. */
       readonly missed?: readonly string[];
     }

@@ -68,7 +68,7 @@ function findWildcardPeers(
 }
 
 function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
-  const links = findBrokenLinks(facts, "self", "no-name", "bridge", "elsewhere");
+  const links = findBrokenLinks(facts, "self", "no-name", "no-alias", "bridge", "elsewhere");
   return groupBy(links, ({ reason }) => reason).map((group) => {
     const [{ reason, from }] = group;
     const byId = groupBy(group, ({ line }) => String(line.id)).map(([link]) => link);
@@ -82,6 +82,7 @@ function findWrongContainerHosts(facts: Facts): FindingOf<"no-such-host">[] {
       self: reason === "self",
       contained: true,
       known: reason === "bridge" ? [] : listKnownNames(from),
+      ...(reason === "no-alias" && { hasNoAlias: true }),
       ...(reason === "elsewhere" && { missed: byId.flatMap(({ to }) => to?.name ?? []) }),
     });
   });

@@ -130,7 +130,7 @@ export const messages = {
     fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
-    what: ({ ids, hosts, self, contained, known, isolated, hasNoNetwork, missed }, names) => {
+    what: ({ ids, hosts, self, contained, known, isolated, hasNoNetwork, hasNoAlias, missed }, names) => {
       if (isolated && hasNoNetwork) return `${list(isolated)} ${pluralForm(isolated, "has", "have")} no network.`;
       if (isolated)
         return `${list(isolated)} ${pluralForm(isolated, "shares", "share")} no Docker network with ${list(hosts)}.`;
@@ -140,6 +140,8 @@ export const messages = {
         const named = missed.length > 0 ? ` (${list(missed)})` : "";
         return `${lines}, which ${pluralForm(hosts, "does", "do")} not lead to ${containers}${named}.`;
       }
+      if (hasNoAlias)
+        return `${lines}. However, use_service_name_alias: false removes the name of a service from its network.`;
       if (self)
         return `${lines}. ${contained ? "Inside a container, such an address refers to the container itself" : "On each machine, such an address refers to the machine itself"}.`;
       if (known.length === 0)
@@ -148,7 +150,9 @@ export const messages = {
     },
     effect: ({ ids, isolated }, names) =>
       `The other servers cannot reach ${isolated ? list(isolated) : names.of(ids)}.`,
-    fix: ({ self, contained, known, isolated, hasNoNetwork, hosts, missed }) => {
+    fix: ({ self, contained, known, isolated, hasNoNetwork, hasNoAlias, hosts, missed }) => {
+      if (hasNoAlias)
+        return "Remove use_service_name_alias: false, or add the name of each service to its aliases on that network.";
       if (isolated && hasNoNetwork)
         return advice`Remove "network_mode: none" from ${list(isolated)}. With ${command("docker run")}, replace --network none with a network that all servers share.`;
       if (missed)

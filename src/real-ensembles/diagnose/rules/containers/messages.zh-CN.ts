@@ -122,13 +122,15 @@ export const messages = {
     fix: (finding, names) => addStepsForExistingData(names, finding, serverListFix(finding)),
   },
   "no-such-host": {
-    what: ({ ids, hosts, self, contained, known, isolated, hasNoNetwork, missed }, names) => {
+    what: ({ ids, hosts, self, contained, known, isolated, hasNoNetwork, hasNoAlias, missed }, names) => {
       if (isolated && hasNoNetwork) return `${list(isolated)} 没有网络。`;
       if (isolated) return `${list(isolated)} 与 ${list(hosts)} 不在同一个 Docker 网络中。`;
       if (missed) {
         const named = missed.length > 0 ? `（${list(missed)}）` : "";
         return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，并不指向使用该 ID 的容器${named}。`;
       }
+      if (hasNoAlias)
+        return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，而 use_service_name_alias: false 使服务名在该网络中无法解析。`;
       if (self)
         return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，${contained ? "而在容器中，这种地址指向容器自身" : "而在每台机器上，这种地址都指向本机"}。`;
       if (known.length === 0)
@@ -136,7 +138,8 @@ export const messages = {
       return `${names.of(ids)} 的 server 行写的是 ${list(hosts)}，但文件中没有叫这个名字的容器。文件中定义的名字是 ${list(known)}。`;
     },
     effect: ({ ids, isolated }, names) => `其他服务器无法连接 ${isolated ? list(isolated) : names.of(ids)}。`,
-    fix: ({ self, contained, known, isolated, hasNoNetwork, hosts, missed }) => {
+    fix: ({ self, contained, known, isolated, hasNoNetwork, hasNoAlias, hosts, missed }) => {
+      if (hasNoAlias) return "删除 use_service_name_alias: false，或把各服务的名字加进它在该网络中的 aliases。";
       if (isolated && hasNoNetwork)
         return advice`删除 ${list(isolated)} 的 network_mode: none。如果用 ${command("docker run")}，请把 --network none 改为所有服务器共用的网络。`;
       if (missed)
