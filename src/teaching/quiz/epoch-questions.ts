@@ -63,7 +63,6 @@ export function clockQuestions(view: ZooKeeperView): ClockQuestion[] {
     if (!looking) return;
     looking.clock = electionEpoch;
     looking.changes++;
-    looking.hasQuorum = false;
     looking.lastVoteIndex = index;
   }
 
