@@ -221,6 +221,7 @@ export const addressAndStatusSamples: readonly Detail[] = [
   ...recoverableErrorNames.flatMap((what) => [
     { kind: "mishap", what, about: "", reason: null } as const,
     { kind: "mishap", what, about: "/data/file.1", reason: "Permission denied" } as const,
+    { kind: "mishap", what, about: "/data/file.1", reason: "No space left on device" } as const,
   ]),
   { kind: "probed", ports: ["election", "quorum"] },
   { kind: "probed", ports: ["client"] },
