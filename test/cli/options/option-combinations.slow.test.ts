@@ -39,6 +39,7 @@ const files: Record<string, string> = {
   "unresolved.log": readRecorded("unresolved-host/zookeeper-1.log"),
   "joiner.log": readRecorded("leader-crash/zookeeper-4.log"),
   "three.yaml": "servers: 3",
+  "three.csv": "sid,notes\n1,old machine\n2,\n3,\n",
   "weights.cfg": `${readRecorded("leader-crash/zoo-1.cfg")}\ngroup.1=1:2:3:4:5\nweight.1=3\n`,
   "b.pem": "-----BEGIN PRIVATE KEY-----\n",
   "a.pem": "-----BEGIN CERTIFICATE-----\n-----BEGIN PRIVATE KEY-----\n",
@@ -264,6 +265,7 @@ test.each(sample(Object.entries(commands), 2))(
 /** Arguments with which an option is accepted, if its usual input and value are not enough. */
 const acceptedUses: Record<string, string> = {
   "--then": "three.yaml --then --fail 3",
+  "--ignore-column": "three.csv --ignore-column notes",
   "--leader": "three.yaml --leader 1 --fail 1",
   "--restart": "three.yaml --fail 2 --restart 2",
   "--wipe": "three.yaml --fail 2 --wipe 2",

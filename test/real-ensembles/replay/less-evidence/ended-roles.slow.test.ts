@@ -158,7 +158,7 @@ describe("the length of an outage", () => {
   });
 
   test("is not given if a leader that no log shows may have served meanwhile", async () => {
-    expect(await tableOf(restarts)).toMatch(/majority\. Clients could not write for at least 1,178 ms\. $/);
+    expect(await tableOf(restarts)).toMatch(/not replaced\. Clients could not write for at least 1,178 ms\. $/);
     const { elections } = await traceLogs(restarts);
     expect(elections.flatMap(({ withoutServiceMs }) => withoutServiceMs ?? [])).toEqual([1178]);
   });
