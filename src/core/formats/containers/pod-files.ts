@@ -21,6 +21,10 @@ export class PodFiles {
     this.#sources = sources;
   }
 
+  hasEnvEntry(name: string): boolean {
+    return mappingsIn(this.#container["env"]).some((one) => one["name"] === name);
+  }
+
   /** Undefined if it is not set. A value that the input lacks is a placeholder, which for a field of the pod has its path. */
   readVariable(name: string): string | undefined {
     const entry = mappingsIn(this.#container["env"]).findLast((one) => one["name"] === name);

@@ -131,6 +131,7 @@ function readWholeStart(profile: ImageProfile, pod: Pod, files: PodFiles, dataDi
     container.variables.has(id) || !hasPlaceholder(files.readVariable(id) ?? "$"),
   );
   if (!start || files.findVolume(entrypoint.replace(/ .*/, ""))) return undefined;
+  if (readsOtherHostname(script, files)) return undefined;
   const myid = `${dataDir}/myid`;
   const folder = files.readVariable(dataDirVariable) || profile.dataDir;
   const file = start.written?.file.replace(new RegExp(`^\\$\\{?${dataDirVariable}\\}?(?=/)`), folder);
@@ -138,10 +139,17 @@ function readWholeStart(profile: ImageProfile, pod: Pod, files: PodFiles, dataDi
 
   const [other, ...more] = listOtherScripts(container, sources, files, [dataDir, configFile]);
   if (!other) return start;
+  if (other.files && readsOtherHostname(other.script, other.files)) return undefined;
   const { runs, written } = readStart(other.script, profile) ?? {};
   const target = written && other.files && locateFolder(written.file, other.files.mounts);
   const writesMyid = runs === "nothing" && target !== undefined && target === locateFolder(myid, files.mounts);
   return writesMyid && more.length === 0 ? { ...start, written: start.written ?? written } : undefined;
+}
+
+/** The shell keeps a HOSTNAME that `env` sets, as to the name of the node. */
+function readsOtherHostname(script: string | undefined, files: PodFiles): boolean {
+  if (!script?.includes("{HOSTNAME") || !files.hasEnvEntry("HOSTNAME")) return false;
+  return files.readVariable("HOSTNAME") !== "$(metadata.name)";
 }
 
 /** The scripts of the hook and the init containers that can write to `paths`. An unknown image may use any volume. */

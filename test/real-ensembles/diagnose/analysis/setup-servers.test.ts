@@ -34,6 +34,7 @@ const list = (...args: Parameters<typeof lines>) => ({ name: "ZOO_SERVERS", valu
 const addresses = [0, 1, 2].map((pod) => `zk-${pod}.peers:2888:3888`);
 const fromField = (name: string, fieldPath: string) => ({ name, valueFrom: { fieldRef: { fieldPath } } });
 const podIndex = fromField("ZOO_MY_ID", "metadata.labels['apps.kubernetes.io/pod-index']");
+const nodeAsHostname = fromField("HOSTNAME", "spec.nodeName");
 const zooCfg = (dataDir = "/data") =>
   ["tickTime=2000", "initLimit=10", "syncLimit=5", `dataDir=${dataDir}`, ...lines(), ""].join("\n");
 
@@ -116,6 +117,13 @@ describe("the id and the list of a StatefulSet's pods", () => {
     ["a script file of the image", { container: { command: ["/start.sh"] } }, "4 id"],
     ["a further command", { container: { command: bash(`${writeMyid}; ./more; exec ${own}`) } }, "4 id"],
     ["the host's network, and so its name", { pod: { hostNetwork: true } }, "4 id"],
+    ["the node's name in HOSTNAME", { container: { env: [list(), nodeAsHostname] } }, "4 id"],
+    ["the pod's name in HOSTNAME", { container: { env: [list(), fromField("HOSTNAME", "metadata.name")] } }, "0"],
+    [
+      "the node's name in HOSTNAME of the init container that writes myid",
+      withInit({ initContainers: [{ ...init(writeMyid).initContainers[0], env: [nodeAsHostname] }] }),
+      "4 id",
+    ],
     ["no entrypoint", { container: { command: bash(`${writeMyid}; exec zkServer.sh start-foreground`) } }, "4 list"],
     ["no entrypoint, but a zoo.cfg", withConfig(bash(`${writeMyid}; exec zkServer.sh start-foreground`)), "0"],
     ["a zoo.cfg in a folder that is not read", withConfig(exporting(1), { path: "/etc/zoo.cfg" }), "4 list"],
