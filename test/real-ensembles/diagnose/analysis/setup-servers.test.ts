@@ -116,6 +116,13 @@ describe("the id and the list of a StatefulSet's pods", () => {
     ],
     ["a script file of the image", { container: { command: ["/start.sh"] } }, "4 id"],
     ["a further command", { container: { command: bash(`${writeMyid}; ./more; exec ${own}`) } }, "4 id"],
+    ["a command after the server", { container: { command: bash(`${writeMyid}; ${own}; ./more`) } }, "4 id"],
+    [
+      "a myid outside the data folder",
+      { container: { command: bash(`echo $((${number} + 1)) > /conf/myid; exec ${own}`) } },
+      "4 id",
+    ],
+    ["another folder for zoo.cfg", { container: { env: [list(), { name: "ZOOCFGDIR", value: "/etc/zk" }] } }, "4 list"],
     ["the host's network, and so its name", { pod: { hostNetwork: true } }, "4 id"],
     ["the node's name in HOSTNAME", { container: { env: [list(), nodeAsHostname] } }, "4 id"],
     ["the pod's name in HOSTNAME", { container: { env: [list(), fromField("HOSTNAME", "metadata.name")] } }, "0"],
@@ -210,6 +217,16 @@ describe("the id and the list of a StatefulSet's pods", () => {
     ["the tutorial after another command", tutorial("./prepare; start-zookeeper --servers=3"), "4 id"],
   ])("with the script of %s", async (_, parts, expected) => {
     expect(await summarize(manifest(parts))).toBe(expected);
+  });
+
+  test("Confluent's image overwrites a myid that a script has written", async () => {
+    const command = bash(`echo $((${number} + 1)) > /var/lib/zookeeper/data/myid; exec /etc/confluent/docker/run`);
+    const env = [
+      { name: "ZOOKEEPER_SERVERS", value: addresses.join(";") },
+      { name: "ZOOKEEPER_CLIENT_PORT", value: "2181" },
+      { name: "ZOOKEEPER_SERVER_ID", value: "1" },
+    ];
+    expect(await summarize(manifest({ container: { image: images.confluent, command, env } }))).toBe("1 duplicate-sid");
   });
 
   slowTest("a script gets 0 exactly if bash gives each pod the id of its line", async () => {
