@@ -9,6 +9,7 @@
  */
 
 import { hasPlaceholder } from "../../../core/formats/containers/env-variables.ts";
+import { mayShareNamespace } from "../../../core/formats/containers/kubernetes.ts";
 import { findPodNumber, isStatefulSet } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import {
   hasHost,
@@ -29,7 +30,7 @@ import { cached, type Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
 import type { Doubt, OpenLine, OutsideLine, Unknown } from "../model/diagnosis.ts";
 import { isIpAddress, isPodHost } from "../parse/addresses.ts";
-import { findMisledLines } from "./kubernetes-services.ts";
+import { findMisledLines, isStated } from "./kubernetes-services.ts";
 import { findSharedFolders, findSharedHosts, findSharedPorts } from "./setup-conflicts.ts";
 import { listSetupServers, type SetupServer } from "./setup-servers.ts";
 
@@ -148,8 +149,18 @@ function findDestination(question: Question, facts: Facts): Destination {
   const isOpenPodHost = from.site.orchestrator === "kubernetes" && hasPlaceholder(host);
   if (!from.set && !isOpenPodHost) return followHost(question);
   // Whether the Services of a StatefulSet exist is not checked, so any other host may lead to a pod.
-  const [pod, ...others] = resolveHost(host, from.placement, from.site);
-  return others.length > 0 ? unknown("container") : (pod ?? "unmatched");
+  const pods = resolveHost(host, from.placement, from.site);
+  const [pod, ...others] = pods.length > 1 ? pods.filter((one) => !isInOtherNamespace(one, question)) : pods;
+  if (pods.length === 0) return "unmatched";
+  return pod && others.length === 0 ? pod : unknown("container");
+}
+
+/** A host that states no namespace names a pod in the namespace of the pod that asks. */
+function isInOtherNamespace(pod: Placement, { from, host, servers }: Question): boolean {
+  const [, , namespace] = host.split(".");
+  const set = servers.find(({ placement }) => placement === pod)?.set;
+  if (!from.set || !set || isStated(namespace)) return false;
+  return !mayShareNamespace(from.set, set);
 }
 
 /** The only container of the site with the line's id. */

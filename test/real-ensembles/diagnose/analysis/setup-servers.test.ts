@@ -283,6 +283,18 @@ test.each<[string, Fields, Fields, string]>([
   expect(await summarize(manifest({ container, pod: { volumes: [{ name: "data", ...volume }] } }))).toBe(expected);
 });
 
+test.each<[string, Parts, string]>([
+  ["works", {}, "0"],
+  ["has a placeholder in its hosts", { container: { env: [list(1, 0, "peers.$(NS).svc")] } }, "0"],
+  ["has an unknown start", { container: { command: ["/go.sh"] } }, "4 id"],
+  ["has a wrong offset", { container: { command: exporting(0) } }, "1 not-in-list"],
+])("a StatefulSet of the same name in another namespace %s", async (_, parts, expected) => {
+  const place = (namespace: string, { "zk.yaml": text = "" }: Files) =>
+    text.replace("\nmetadata:\n", `\nmetadata:\n  namespace: ${namespace}\n`);
+  const both = joinDocuments(place("dev", manifest({})), place("prod", manifest(parts)));
+  expect(await summarize({ "all.yaml": both })).toBe(expected);
+});
+
 describe("containers", () => {
   test.each<[Fields, string]>([
     [{ command: "zkServer.sh start-foreground" }, "0"],
