@@ -53,10 +53,10 @@ slowTest("an exercise shows a zxid such as 1:0 before a vote uses it", async () 
   expect(screens.at(-2)).toMatch(/zxid now +0 +0 +1:0 +0 +0\n.*S3 joined S4 late and got a copy .* with zxid 1:0/s);
 });
 
-slowTest("on a full screen, the note on a zxid such as 1:0 stays, and the others give way", async () => {
+slowTest("on a full screen, the note on a zxid such as 2:0 stays, and the others give way", async () => {
   const screens = await typeLines("learn 10", ["", "", "s", "", "fail 5", "partition 1,2/3,4"]);
   const split = screens[6] ?? "";
-  expect(split).toMatch(/\(4, 1:0\).*The zxid 1:0 is the start of epoch 1/s);
+  expect(split).toMatch(/\(4, 2:0\).*The zxid 2:0 is the start of epoch 2/s);
   expect(split).not.toContain("Why 2 s later?");
   expectToFit(split);
 });
