@@ -108,8 +108,8 @@ const listNumbers = (text: string) => (text.match(/\d+/g) ?? []).map(Number);
 const serverName = /(?:(?<![a-z'’])s|server|node|zk|(?<!zx)id=?|器|[节節][点點]) *\d+|(?<!\d)\d+ ?[号號]/g;
 const nameOrNumber = new RegExp(`(${serverName.source})|\\d+`, "g");
 const serverList = new RegExp(`(?:(?:${serverName.source})(?:[ ,+&/和与與及]|and)*)+`, "g");
-/** "8 > 7", whose sign `simplify` has made a bracket, "3 of 5", "3 votes" and "epoch 1". */
-const otherNumber = /(?<!\d)\d+ ?(?:(?:[()=/]|of) ?\d+|votes|票)|(?:\be|epoch|zxid)[ =:]?[\dx:]+/g;
+/** "8 > 7", whose sign `simplify` has made a bracket, "3 of 5", "3 votes", "1 each" as in the key, and "epoch 1". */
+const otherNumber = /(?<!\d)\d+ ?(?:(?:[()=/]|of) ?\d+|votes|票|each)|(?:\be|epoch|zxid|各)[ =:]?[\dx:]+/g;
 
 /**
  * Returns each list of servers in the words around an answer: "S2 wins with S1 and S4" has [2] and [1, 4].

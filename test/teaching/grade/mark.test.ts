@@ -119,6 +119,7 @@ test.each([
   ],
   ["right", "(2, 8): 3", "votes: 3", "2号：3票", "it's 3", "3 (S2 wins)", "3 for server 2", "二号三票"],
   ["right", "3 (S1, S2, S4)", "3 (S4+S2+S1)", "S2 has 3: S1, S2 and S4", "3票（S1、S2和S4）", "S2: 3 (1, 2, 4)"],
+  ["right", "S2: 3, rest 1 each", "S2：3，其余各 1"],
   ["unreadable", "3 (S4 leads)", "S4 leads with 3", "S4 votes: 3", "3 with S4", "3 for S12", "S4 三票", "四号三票"],
   ["unreadable", "3 (S1 and S4 changed)", "3 (S1, S2, S3)", "3 (S1, S2, S4, S5)", "3 (S1, S2, S2)"],
   ["unreadable", "S4 has 3 (S1, S2, S4)", "3 (S4 leads, S1 and S2 follow)", "S2: 3 (S4 leads)", "votes: 3, 4 wins"],
