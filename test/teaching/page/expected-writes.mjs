@@ -4,14 +4,26 @@ const listZxids = (first, last) => Array.from({ length: Number(last - first) + 1
 const listRanges = (ranges = []) => ranges.flatMap(([first, last]) => listZxids(BigInt(first), BigInt(last)));
 const listLast = ({ zxid, count }) => listZxids(BigInt(zxid) - BigInt(count - 1), BigInt(zxid));
 
-/** Without a `log`, a server has every write up to its zxid that any server has. */
+/**
+ * Without a `log`, a server has every write up to its zxid that any server has, apart from those that its epoch left out.
+ * A server that has joined an epoch, and has no write of it, shows after which write that epoch began.
+ */
 function listInitialLogs({ servers }) {
+  const isLeftOut = (zxid, server) =>
+    servers.some((other) => {
+      const start = BigInt(other.epoch) << 32n;
+      const after = BigInt(other.zxid);
+      return after < start && start < BigInt(server.zxid) && after < zxid && zxid < start;
+    });
   const sharedUpTo = ({ zxid, log }) => (log ? BigInt(log[0] ?? 1) - 1n : BigInt(zxid));
   const shared = new Set(servers.map(sharedUpTo).flatMap((last) => listZxids(((last >> 32n) << 32n) + 1n, last)));
   return new Map(
     servers.map((server) => {
       const own = (server.log ?? []).map(BigInt);
-      return [server.sid, [...[...shared].filter((zxid) => zxid <= sharedUpTo(server)), ...own]];
+      return [
+        server.sid,
+        [...[...shared].filter((zxid) => zxid <= sharedUpTo(server) && !isLeftOut(zxid, server)), ...own],
+      ];
     }),
   );
 }
