@@ -12,8 +12,9 @@ const contents: Record<string, string[]> = JSON.parse(read("dist/.contents.json"
 function checkLicences(files: readonly string[], text: string) {
   const bundled = [...new Set(files.flatMap((file) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(file)?.[0] ?? []))];
   const missing = bundled.filter((folder) => {
-    const file = readdirSync(join(root, folder)).find((name) => /^licen[cs]e/i.test(name));
-    return !file || !text.includes(read(`${folder}/${file}`).trim());
+    const file = readdirSync(join(root, folder)).find((entry) => /^licen[cs]e/i.test(entry));
+    const { name, version } = JSON.parse(read(`${folder}/package.json`));
+    return !file || !text.includes(`${name} ${version}\n\n${read(`${folder}/${file}`).trim()}`);
   });
   return { bundled, missing };
 }
@@ -27,8 +28,9 @@ test("the package has the licence of every library in the program, the library a
 test("the CycloneDX list has every bundled library, in the version of the lock file", () => {
   const { bundled } = checkLicences(Object.values(contents).flat(), "");
   const locked = JSON.parse(read("package-lock.json")).packages;
-  const { metadata, components } = JSON.parse(read("dist/bom.cdx.json"));
-  expect(metadata.component.purl).toBe(`pkg:npm/zk-elect@${locked[""].version}`);
+  const { bomFormat, specVersion, metadata, components } = JSON.parse(read("dist/bom.cdx.json"));
+  expect([bomFormat, specVersion]).toEqual(["CycloneDX", "1.6"]);
+  expect(metadata.component).toMatchObject({ type: "application", purl: `pkg:npm/zk-elect@${locked[""].version}` });
   expect(components).toEqual(
     bundled.sort().map((folder) => {
       const { version, license } = locked[folder];
