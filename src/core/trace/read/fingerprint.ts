@@ -1,7 +1,7 @@
 import { hexZxid } from "../../zxid.ts";
 import type { AnyLine } from "../format/protocol-events.ts";
 
-/** What a valibot schema says about the parts of a value. Without `entries`, every field counts. */
+/** The part of a valibot schema that lists the known fields. Without `entries`, every field counts. */
 export interface Shape {
   readonly type: string;
   readonly entries?: Readonly<Record<string, Shape>>;
