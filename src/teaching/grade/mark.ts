@@ -41,7 +41,7 @@ interface Cause {
 /** The rule that an answer breaks, named like its message. `sid` is the server that the answer names. */
 export type Fault =
   | { readonly kind: "swapped" | "noServer" | "isDown" | "fewerVotes"; readonly sid: number }
-  | { readonly kind: "otherValues"; readonly sid: number; readonly vote: Vote; readonly showsEpoch: boolean }
+  | { readonly kind: "otherValues"; readonly sid: number; readonly zxid: bigint; readonly epoch: number | undefined }
   | { readonly kind: "notHeard"; readonly sid: number; readonly voter: number }
   | { readonly kind: "loses"; readonly better: Vote; readonly worse: Vote };
 
@@ -85,16 +85,14 @@ export function judge(gap: Gap, written: string, candidates?: Candidates): Mark[
 
 /** Only a person can tell whether S4 is a candidate or a voter, in "3 (S4 leads)" and in "3 with S4". */
 function namesOtherServer({ right, why }: Gap, written: string, candidates: Candidates | undefined): boolean {
-  const listNamed = (answer?: { words: string }) => listNamedServers(answer?.words ?? "", candidates?.sids ?? []);
-  if (typeof right === "object")
-    return listNamed(readVote(written))
-      .flat()
-      .some((sid) => sid !== right.leader);
+  const answer = why.kind === "count" ? readCount(written) : readVote(written);
+  const lists = listNamedServers(answer?.words ?? "", candidates?.sids ?? []);
+  if (typeof right === "object") return lists.flat().some((sid) => sid !== right.leader);
   if (why.kind !== "count") return false;
   const areCandidates = (sids: number[]) => sids.every((sid) => why.tied.includes(sid));
   const areVoters = (sids: number[]) =>
     sids.length === why.voters.length && why.voters.every((sid) => sids.includes(sid));
-  return !listNamed(readCount(written)).every((sids) => areCandidates(sids) || areVoters(sids));
+  return !lists.every((sids) => areCandidates(sids) || areVoters(sids));
 }
 
 function isRight({ right, why }: Gap, written: string, candidates: Candidates | undefined): boolean {
@@ -134,8 +132,8 @@ function findFaultOfVote({ right, why }: Gap, answer: WrittenVote, candidates: C
   // A server that is still LOOKING can hold a vote for one that has stopped since.
   const vote = cast ?? candidates.votes.find(({ leader }) => leader === sid);
   if (!vote && !candidates.running.includes(sid)) return { kind: "isDown", sid };
-  const showsEpoch = answer.peerEpoch !== undefined;
-  if (sid === right.leader && !cast) return { kind: "otherValues", sid, vote: right, showsEpoch };
+  const epoch = answer.peerEpoch === undefined ? undefined : right.peerEpoch;
+  if (sid === right.leader && !cast) return { kind: "otherValues", sid, zxid: right.zxid, epoch };
   if (why.kind !== "best-vote") return undefined;
   if (vote && isBetterVote(right, vote)) return { kind: "loses", better: right, worse: vote };
   return { kind: "notHeard", sid, voter: why.voter.sid };

@@ -121,6 +121,8 @@ class Referee {
   /** By sid, the vote for each running server. */
   readonly #candidates: ReadonlyMap<number, Vote>;
   readonly #best: Vote;
+  /** All running servers if they are a quorum, and otherwise none. */
+  readonly #dueToDecide: ReadonlySet<number>;
   /** By sid, the vote that the server has now. */
   readonly #held = new Map<number, Vote>();
   /** By candidate, all servers that have ever voted for it. */
@@ -132,6 +134,7 @@ class Referee {
     this.#wording = wording;
     this.#candidates = new Map(running.map(({ sid, zxid, epoch }) => [sid, { leader: sid, zxid, peerEpoch: epoch }]));
     this.#best = this.#candidates.values().reduce((best, vote) => (isBetterVote(vote, best) ? vote : best));
+    this.#dueToDecide = new Set(isQuorum(supportOf(cluster, sidsOf(running))) ? sidsOf(running) : []);
   }
 
   vote(sid: number, leader: number): string | undefined {
@@ -163,20 +166,14 @@ class Referee {
   }
 
   isRightResult(decisions: readonly Act[]): boolean {
-    const deciders = new Set(sidsOf(decisions));
-    const isUnanimous = decisions.every(({ leader }) => leader === this.#best.leader);
-    return isUnanimous && deciders.symmetricDifference(new Set(this.#listDueToDecide())).size === 0;
-  }
-
-  #listDueToDecide(): number[] {
-    const running = [...this.#candidates.keys()];
-    return isQuorum(supportOf(this.#cluster, running)) ? running : [];
+    const isDue = ({ sid, leader }: Act) => this.#dueToDecide.has(sid) && leader === this.#best.leader;
+    return decisions.every(isDue) && this.#dueToDecide.isSubsetOf(this.#decided);
   }
 
   listMissing(): { sid: number; why: string }[] {
     const { grade } = this.#wording;
     const running = [...this.#candidates.keys()];
-    const undecided = this.#listDueToDecide().filter((sid) => !this.#decided.has(sid));
+    const undecided = [...this.#dueToDecide.difference(this.#decided)];
     return [
       ...running.filter((sid) => !this.#held.has(sid)).map((sid) => ({ sid, why: grade.hasNotVoted(sid) })),
       ...undecided.map((sid) => ({ sid, why: grade.neverDecides(sid, running) })),

@@ -32,9 +32,8 @@ function explainFault(fault: Fault, wording: GradeWording): string {
   const { grade } = wording;
   if (fault.kind === "loses") return grade.beats(compareVotes(fault.better, fault.worse, wording));
   if (fault.kind === "notHeard") return grade.notHeard(fault.voter, fault.sid);
-  if (fault.kind !== "otherValues") return grade[fault.kind](fault.sid);
-  const { sid, vote, showsEpoch } = fault;
-  return grade.otherValues(sid, shortZxid(vote.zxid), showsEpoch ? vote.peerEpoch : undefined);
+  if (fault.kind === "otherValues") return grade.otherValues(fault.sid, shortZxid(fault.zxid), fault.epoch);
+  return grade[fault.kind](fault.sid);
 }
 
 function explainGap({ why, right }: Gap, wording: GradeWording): string {
