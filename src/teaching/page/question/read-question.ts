@@ -114,30 +114,21 @@ function isOneValue(field: ValueField, text: string): boolean {
 
 /** In `simulate`, one fault can hide another. So each value is read among zeros, and the roles without any values. */
 function findWrongFields(entries: readonly Entry[], isInTurn: boolean): LocatedError[] {
-  const ofValues = entries.flatMap((_, at) =>
-    valueFields.flatMap((field) =>
-      findValueFaults(entries, at, field).map((fault) => ({ path: `--${field}`, line: at + 1, fault })),
-    ),
-  );
+  const ofValues = entries.flatMap((_, at) => valueFields.flatMap((field) => findValueErrors(entries, at, field)));
   const withoutValues = entries.map(({ role }) => ({ zxid: "", epoch: "", role }));
   return [...ofValues, ...listFaults(() => readEntries(withoutValues, isInTurn))];
 }
 
-function findValueFaults(entries: readonly Entry[], at: number, field: ValueField): LocatedError["fault"][] {
+function findValueErrors(entries: readonly Entry[], at: number, field: ValueField): LocatedError[] {
   const text = entries[at]?.[field] ?? "";
   if (text === "") return [];
+  const place = { path: `--${field}`, line: at + 1 };
   const expected = field === "zxid" ? "zxid" : "anyInteger";
-  if (!isOneValue(field, text)) return [["expected", [expected], ["written", quote(text)]]];
-  const flags = {
-    servers: String(entries.length),
-    [field]: entries
-      .map(() => "0")
-      .with(at, text)
-      .join(),
-  };
-  return listFaults(() => normalizeAnyValues(planSteps(applyFlags(undefined, flags), {}), {})).map(
-    ({ fault }) => fault,
-  );
+  if (!isOneValue(field, text)) return [{ ...place, fault: ["expected", [expected], ["written", quote(text)]] }];
+  const amongZeros = entries.map((_, index) => (index === at ? text : "0"));
+  const flags = { servers: String(entries.length), [field]: amongZeros.join() };
+  const errors = listFaults(() => normalizeAnyValues(planSteps(applyFlags(undefined, flags), {}), {}));
+  return errors.map(({ fault }) => ({ ...place, fault }));
 }
 
 function listFaults(read: () => unknown): readonly LocatedError[] {
