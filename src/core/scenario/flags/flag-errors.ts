@@ -77,32 +77,21 @@ function rewriteFlagErrors(
     const similarErrors = faults.filter((other) => other.path === path && other.fault[0] === kind);
     if (similarErrors[0] !== one) return [];
     const sids = [...new Set(similarErrors.map((other) => Number(other.fault[1])))];
-    const together = suggestSteps(path, steps, issues, stopFirst);
+    const together = suggestSteps(path, steps, issues, "together");
     if (path !== "--restart" || mayBelieveDown) return [{ ...one, fault: [fixedByEarlierStep[kind], sids, together] }];
-    return [{ ...one, fault: ["failFirst", sids, together, suggestSteps(path, steps, issues, restartInTurn)] }];
+    return [{ ...one, fault: ["failFirst", sids, together, suggestSteps(path, steps, issues, "in turn")] }];
   });
 }
 
-/** Returns the flags that replace a step which needs `running` to be stopped. `members` is its `--members`, if that is new. */
-type Repair = (step: WrittenStep, running: readonly unknown[], members: readonly string[]) => string[];
-
-const stopFirst: Repair = (step, running, members) => [
-  `${step.flag === "resume" ? "--pause" : "--fail"} ${running}`,
-  ...members,
-  formatStepFlag(step),
-];
-
-const restartInTurn: Repair = (step, running, members) =>
-  step.flag === "restart"
-    ? [...members, ...step.targets.map((sid) => `--restart ${sid}`)]
-    : stopFirst(step, running, members);
-
-/** The user's steps from the first impossible `option` to the last, with each impossible one repaired. */
+/**
+ * The user's steps from the first impossible `option` to the last, each after the crash or pause that it needs.
+ * "in turn" splits a restart into one for each server instead, which needs no crash.
+ */
 function suggestSteps(
   option: string,
   steps: readonly WrittenStep[],
   issues: readonly ValidationIssue[],
-  repair: Repair,
+  restarts: "together" | "in turn",
 ): string {
   const stillRunning = issues.filter(({ fault }) => isKey(fault[0], fixedByEarlierStep));
   const sidsToStop = (index: number) =>
@@ -113,14 +102,15 @@ function suggestSteps(
   const flags: string[] = [];
   let members = steps[first]?.fields.members;
   for (const [offset, step] of steps.slice(first, steps.findLastIndex(isImpossible) + 1).entries()) {
-    const newMembers: string[] = [];
+    const running = sidsToStop(first + offset);
+    const isSplit = running.length > 0 && step.flag === "restart" && restarts === "in turn";
+    if (running.length > 0 && !isSplit) flags.push(`${step.flag === "resume" ? "--pause" : "--fail"} ${running}`);
     if (step.fields.members && step.fields.members !== members) {
       members = step.fields.members;
-      newMembers.push(`--members ${members}`);
+      flags.push(`--members ${members}`);
     }
-    const running = sidsToStop(first + offset);
-    if (running.length > 0) flags.push(...repair(step, running, newMembers));
-    else flags.push(...newMembers, formatStepFlag(step));
+    if (isSplit) flags.push(...step.targets.map((sid) => `--restart ${sid}`));
+    else flags.push(formatStepFlag(step));
   }
   return flags.join(" ");
 }
