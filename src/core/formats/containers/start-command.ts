@@ -58,58 +58,76 @@ export function toScript(words: readonly string[], readFile?: (path: string) => 
   return script && `#!${program}\n${script}`;
 }
 
-/** @param hasIdVariable the container has the image's id variable, so an assignment to it needs no `export` */
+/**
+ * Returns undefined if the script has no known form.
+ * @param hasIdVariable the container has the image's id variable, so an assignment to it needs no `export`
+ */
 export function readStart(script: string | undefined, profile: ImageProfile, hasIdVariable = false): Start | undefined {
-  if (script === undefined) return undefined;
+  const commands = script === undefined ? undefined : listPlainCommands(script);
+  if (!commands) return undefined;
+  const [, assignment, program = ""] = programCall.exec(commands.at(-1) ?? "") ?? [];
+  const runs = classifyProgram(program, profile);
+  if (runs !== "nothing") {
+    commands.pop();
+    if (assignment) commands.push(`export ${assignment}`);
+  }
+  const effects = followCommands(commands, profile.variables.id, hasIdVariable);
+  return effects && { runs, ...effects };
+}
+
+/** As in `NAME=VALUE exec PROGRAM`, where the program gets the variable. */
+const programCall = /^(?:(\w+=(?:\$\(\(.*?\)\)|\S+)) +)?(?:exec )?(.*)$/;
+
+/** The commands without their double quotes. Undefined unless they simply run one after the other. */
+function listPlainCommands(script: string): string[] | undefined {
   const commands = splitCommands({ text: simplifyChartScript(script), isScript: true });
   if (commands.some(({ operators, place }) => place !== "shell" || !/^(?:;|&&)?$/.test(operators))) return undefined;
-  const { id } = profile.variables;
+  // Within quotes, `>` is only printed.
+  if (commands.some(({ words }) => words.some(({ text }) => /^"[^"]*>/.test(text)))) return undefined;
+  return commands.map(({ words }) => joinWords(words).replaceAll('"', ""));
+}
+
+function classifyProgram(text: string, { entrypoint, linkedEntrypoint }: ImageProfile): Start["runs"] {
+  if (text === entrypoint || text === linkedEntrypoint) return "entrypoint";
+  return /^(?:\S*bin\/)?zkServer\.sh start-foreground$/.test(text) ? "server" : "nothing";
+}
+
+/** Returns undefined if a command does more than pass on the pod's number. */
+function followCommands(commands: readonly string[], idVariable: string, hasIdVariable: boolean) {
+  const exportId = `export ${idVariable}`;
   const offsets = new Map<string, number>();
   let isExported = hasIdVariable;
   let written: Start["written"];
   for (const command of commands) {
-    // Within quotes, `>` is only printed.
-    if (command.words.some((word) => /^"[^"]*>/.test(word.text))) return undefined;
-    const text = joinWords(command.words).replaceAll('"', "");
-    if (/^set -[eux]+$/.test(text)) continue;
-    const [, sum = "", file] = /^echo (.+?) ?> ?(\S+\/myid)$/.exec(text) ?? [];
-    const [, keyword, name, value = sum, rest = ""] = assignment.exec(text) ?? [];
+    if (command === exportId || command.startsWith(`${exportId}=`)) isExported = true;
+    if (command === exportId || /^set -[eux]+$/.test(command)) continue;
+    const parts = (writeCommand.exec(command) ?? assignmentCommand.exec(command))?.groups;
+    const { value = "", file, name = "" } = parts ?? {};
     const offset = evaluate(value, offsets);
-    if (file !== undefined && offset !== undefined) written = { offset, file };
-    else if (name !== undefined && offset !== undefined && (name === id || !readByImages.test(name))) {
-      offsets.set(name, offset);
-      isExported ||= name === id && (keyword !== undefined || rest !== "");
-    } else if (text === `export ${id}`) isExported = true;
-    else return finish(text, command === commands.at(-1));
-    if (rest !== "") return keyword ? undefined : finish(rest, command === commands.at(-1));
+    if (offset === undefined) return undefined;
+    if (file) written = { offset, file };
+    else if (name === idVariable || !readByImages.test(name)) offsets.set(name, offset);
+    else return undefined;
   }
-  return { runs: "nothing", written };
-
-  function finish(text: string, isLast: boolean): Start | undefined {
-    const runs = classifyProgram(text.replace(/^exec /, ""), profile);
-    return runs && isLast ? { runs, exported: isExported ? offsets.get(id) : undefined, written } : undefined;
-  }
+  return { exported: isExported ? offsets.get(idVariable) : undefined, written };
 }
 
-/** With `rest`, the assignment is for that command alone. */
-const assignment = /^(export )?(\w+)=(\$\(\(.*?\)\)|\S+)(?: +(.+))?$/;
+const writeCommand = /^echo (?<value>.+?) ?> ?(?<file>\S+\/myid)$/;
+const assignmentCommand = /^(?:export )?(?<name>\w+)=(?<value>.+)$/;
 const readByImages = /^(?:ZOO|HOSTNAME$|PATH$)/;
 
-function classifyProgram(text: string, { entrypoint, linkedEntrypoint }: ImageProfile): Start["runs"] | undefined {
-  if (text === entrypoint || text === linkedEntrypoint) return "entrypoint";
-  return /^(?:\S*bin\/)?zkServer\.sh start-foreground$/.test(text) ? "server" : undefined;
-}
-
-/** What a value adds to the pod's number. Undefined if it is anything else. */
+/** Returns the offset that a value adds to the pod's number, or undefined for any other value. */
 function evaluate(value: string, offsets: ReadonlyMap<string, number>): number | undefined {
+  if (/^\$\{HOSTNAME##\*-\}$/.test(value)) return 0;
+  const [, bare, braced] = /^\$(?:(\w+)|\{(\w+)\})$/.exec(value) ?? [];
+  const name = bare ?? braced;
+  if (name !== undefined) return offsets.get(name);
+
   const sum = /^\$\(\((.*)\)\)$/.exec(value)?.[1]?.replaceAll(" ", "");
-  if (sum === undefined) {
-    if (/^\$\{HOSTNAME##\*-\}$/.test(value)) return 0;
-    const [, bare, braced] = /^\$(?:(\w+)|\{(\w+)\})$/.exec(value) ?? [];
-    return offsets.get(bare ?? braced ?? "");
-  }
+  if (sum === undefined) return undefined;
   // A number with a leading zero is octal.
   const [, before = "0", term = "", after = "0"] = /^(?:([1-9]\d*)\+)?(.+?)([+-](?:0|[1-9]\d*))?$/.exec(sum) ?? [];
+  // Within a sum, a variable needs no `$`.
   const offset = evaluate(term.replace(/^(?=\w)/, "$"), offsets);
   return offset === undefined ? undefined : Number(before) + offset + Number(after);
 }
@@ -139,7 +157,7 @@ function simplifyChartScript(script: string): string {
     .replace(confluentOwnHost, "$1");
 }
 
-/** As the init containers that prepare a volume do, also that of Bitnami's chart. */
+/** Many init containers, such as that of Bitnami's chart, only create folders and set their owner. */
 export function onlyPreparesFolders(script: string | undefined): boolean {
   if (script === undefined || /[>`]|\$\(/.test(script)) return false;
   const harmless = /^(?:\S*\/)?(?:set|mkdir|(?:xargs (?:-r )?)?ch(?:own|mod)|find(?!.* -(?:exec|ok|f)))(?: |$)/;
