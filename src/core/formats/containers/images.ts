@@ -26,7 +26,7 @@ export interface ImageProfile {
   readonly dataLogDirVariable?: string;
   /** What the image runs unless a manifest has `command`. It writes zoo.cfg and myid, and then starts the server. */
   readonly entrypoint?: string;
-  /** The same start through the image's symbolic links. */
+  /** Like {@link entrypoint}, but through the image's symbolic links. */
   readonly linkedEntrypoint?: string;
   /** The configuration that the server reads. */
   readonly configFile?: string;
@@ -45,6 +45,8 @@ export interface ImageProfile {
   readonly readsValuesFromFiles?: true;
   /** The image refuses to start without a client port and, in an ensemble, a server id. */
   readonly requiresIdAndPort?: true;
+  /** The image writes myid at each start. Other images keep a myid that they find. */
+  readonly overwritesMyid?: true;
   /** Undefined if the image uses the usual variables of zkServer.sh. */
   readonly heapVariable?: string;
 }
@@ -139,10 +141,14 @@ export const confluentImage: ImageProfile = {
   defaults: { initLimit: "10", syncLimit: "5" },
   numberedSettings: { group: "ZOOKEEPER_GROUPS", weight: "ZOOKEEPER_WEIGHTS" },
   requiresIdAndPort: true,
+  overwritesMyid: true,
   heapVariable: "KAFKA_HEAP_OPTS",
 };
 
 export const configurableImages: readonly ImageProfile[] = [officialImage, bitnamiImage, confluentImage];
+
+/** Such a variable tells the image or zkServer.sh where to find zoo.cfg. */
+export const configFolderVariable = /^(?:ZOOCFG|ZOO_CONF_DIR)/;
 
 /** These ignore variables, and run a standalone server with ZooKeeper's sample zoo.cfg. */
 const standaloneImages: ImageProfile = {

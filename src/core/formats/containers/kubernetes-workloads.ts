@@ -19,6 +19,7 @@ import {
   type KubernetesObject,
   mayShareNamespace,
   podsOf,
+  type Sources,
 } from "./kubernetes.ts";
 import { holdsFiles, listValues, type ManifestConfig, readConfigs, writesServerLines } from "./kubernetes-configs.ts";
 import { type PodStart, readPodStart } from "./pod-start.ts";
@@ -35,8 +36,7 @@ interface PodSet extends KubernetesObject {
   /** Without the sidecars. */
   readonly containers: readonly Container[];
   readonly servers: readonly ContainerServer[];
-  /** The object itself, and the ConfigMaps and Secrets that it refers to. */
-  readonly sources: readonly [KubernetesObject, ...KubernetesObject[]];
+  readonly sources: Sources;
   /** A script in `sources` writes server lines. */
   readonly writesList: boolean;
 }
@@ -254,7 +254,7 @@ function readWorkload(set: PodSet, configs: readonly ManifestConfig[]): Workload
   const settings = configs.filter((config) => sources.includes(config.object)).flatMap((config) => config.settings);
   const mustJoin = settings.some(({ key, value }) => key === "standaloneEnabled" && value.toLowerCase() === "false");
   const hasOneServer = list?.settings.filter(isServerLine).length === 1;
-  const starts = containers.map((container) => readPodStart({ container, sources, list }));
+  const starts = containers.map((container) => readPodStart(container, sources, list));
   // A sidecar may have the server's image.
   const start = starts.find(({ hasUnknownStart }) => !hasUnknownStart) ?? starts[0];
   const isRead =

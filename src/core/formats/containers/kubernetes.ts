@@ -5,7 +5,13 @@ import type { YamlProblem } from "../yaml-errors.ts";
 import type { ComposeServer } from "./compose-servers.ts";
 import { buildContainerServer, serverIdVariables, serverListVariables } from "./entrypoint.ts";
 import { Variables } from "./env-variables.ts";
-import { isClientImage, parseImageVersion, variablesOfImage } from "./images.ts";
+import {
+  configFolderVariable,
+  findImageProfile,
+  isClientImage,
+  parseImageVersion,
+  variablesOfImage,
+} from "./images.ts";
 import { mayHoldConfig } from "./ports-and-volumes.ts";
 import { isOwnStart, type StartCommand } from "./start-command.ts";
 import { toUnreadYaml, type UnreadYaml, type YamlDocument } from "./unread-yaml.ts";
@@ -23,6 +29,9 @@ export interface KubernetesObject {
   /** The line of the value at `path`, or of its `key`. */
   lineOf(path: Path, key?: string): number;
 }
+
+/** A workload, and the ConfigMaps and Secrets that it refers to. */
+export type Sources = readonly [KubernetesObject, ...KubernetesObject[]];
 
 export interface ParsedManifest {
   readonly objects: readonly KubernetesObject[];
@@ -115,7 +124,8 @@ export function extractContainers(
         ({ name, valueFrom, value = valueFrom === undefined ? "" : `$(${textOf(name)})` }, at) =>
           [textOf(name), { value: textOf(value), line: lineOf([...own, "env", at], part) }] as const,
       );
-      const hasOwnConfigFolder = all.some(([name]) => /^(?:ZOOCFG|ZOO_CONF_DIR)/.test(name));
+      const hasOwnConfigFolder = all.some(([name]) => configFolderVariable.test(name));
+      const keepsMyid = !findImageProfile(textOf(image))?.overwritesMyid;
       const isScripted = !isOwnStart(textOf(image), readCommand(fields));
       return {
         fields,
@@ -123,7 +133,7 @@ export function extractContainers(
         image: image === undefined ? undefined : textOf(image),
         variables: new Variables(new Map(all), lineOf(own)),
         isScripted,
-        mayScriptId: isScripted || (keepsMyid(textOf(image)) && listOf(initContainers).some(mayWriteMyid)),
+        mayScriptId: isScripted || (keepsMyid && listOf(initContainers).some(mayWriteMyid)),
         mayHaveMoreSettings:
           isScripted ||
           [envFrom, initContainers, lifecycle].some((field) => field !== undefined) ||
@@ -141,11 +151,6 @@ export function podSpecOf({ kind, fields: { spec } }: KubernetesObject): Fields 
 export function readCommand({ command, args }: Fields): StartCommand {
   const [entrypoint, words] = [command, args].map((field) => [field ?? []].flat().map(textOf));
   return { entrypoint: entrypoint?.length ? entrypoint : undefined, args: words?.length ? words : undefined };
-}
-
-/** Confluent's image writes the file at each start. */
-function keepsMyid(image: string): boolean {
-  return variablesOfImage(image)?.id !== "ZOOKEEPER_SERVER_ID";
 }
 
 /** Many init containers only run `chown`. A script file or an image's own entrypoint can do anything. */

@@ -1,16 +1,21 @@
-/** Decides what the manifests prove about a pod's id, server list and data folders. */
+/**
+ * Decides what the manifests prove about a pod's id, server list and data folders.
+ *
+ * A pod starts in this order: its init containers, its command, and then the image's entrypoint, while a `postStart` hook
+ * may run. Any of them may write myid or zoo.cfg, so each needs a known form. The entrypoint then writes the files that
+ * are still missing from its variables.
+ */
 
 import { readProperties } from "../java-properties.ts";
 import { fieldsOf, mappingsIn } from "../object-type-guards.ts";
 import { hasPlaceholder } from "./env-variables.ts";
-import { confluentImage, findImageProfile, type ImageProfile } from "./images.ts";
-import { type Container, type KubernetesObject, podSpecOf, readCommand } from "./kubernetes.ts";
+import { configFolderVariable, findImageProfile, type ImageProfile } from "./images.ts";
+import { type Container, podSpecOf, readCommand, type Sources } from "./kubernetes.ts";
 import type { ManifestConfig } from "./kubernetes-configs.ts";
 import { PodFiles, podIndex } from "./pod-files.ts";
-import { locateFolder } from "./ports-and-volumes.ts";
+import { locateFolder, withSlash } from "./ports-and-volumes.ts";
 import {
   listPossibleProfiles,
-  listWords,
   onlyPreparesFolders,
   readStart,
   readTutorialOptions,
@@ -40,34 +45,40 @@ export interface PodStart {
 
 interface Pod {
   readonly container: Container;
-  readonly sources: readonly [KubernetesObject, ...KubernetesObject[]];
+  readonly sources: Sources;
   readonly list: ManifestConfig | undefined;
+  readonly files: PodFiles;
+  readonly isKnownImage: boolean;
 }
 
-export function readPodStart(pod: Pod): PodStart {
-  const { container, sources } = pod;
+export function readPodStart(container: Container, sources: Sources, list: ManifestConfig | undefined): PodStart {
   const files = new PodFiles(container.fields, sources);
-  const starts = listPossibleProfiles(container.image).map((profile) => readAs(profile, pod, files));
-  const start = readTutorial(pod, files) ?? starts.find(({ id }) => id) ?? (starts[0] as PodStart);
+  const pod = { container, sources, list, files, isKnownImage: findImageProfile(container.image) !== undefined };
+  const starts = listPossibleProfiles(container.image).map((profile) => readAs(profile, pod));
+  const start = readTutorial(pod) ?? starts.find(({ id }) => id) ?? (starts[0] as PodStart);
   if (!start.id || "fixed" in start.id) return start;
+
   // Only a StatefulSet numbers its pods, and these settings give a pod another host name.
-  const { hostNetwork, setHostnameAsFQDN } = podSpecOf(sources[0]);
-  const hasNumber = sources[0].kind === "StatefulSet" && (start.id.variable || !(hostNetwork || setHostnameAsFQDN));
-  return hasNumber ? start : { ...start, id: undefined, hasUnknownStart: !start.id.variable };
+  const [workload] = sources;
+  const { hostNetwork, setHostnameAsFQDN } = podSpecOf(workload);
+  const usesHostname = !start.id.variable;
+  const hasWrongName = usesHostname && (hostNetwork || setHostnameAsFQDN);
+  if (workload.kind === "StatefulSet" && !hasWrongName) return start;
+  return { ...start, id: undefined, hasUnknownStart: usesHostname };
 }
 
 /** The script numbers the pods from 1, and writes the list itself. */
-function readTutorial({ container, sources, list }: Pod, files: PodFiles): PodStart | undefined {
-  const { entrypoint = [], args = [] } = readCommand(container.fields);
-  const options = readTutorialOptions(toScript([...entrypoint, ...args]));
-  if (!options?.has("servers") || findImageProfile(container.image)) return undefined;
+function readTutorial(pod: Pod): PodStart | undefined {
+  if (pod.isKnownImage) return undefined;
+  const options = readTutorialOptions(toScript(readCommand(pod.container.fields)));
+  if (!options?.has("servers")) return undefined;
   const dataDir = options.get("data_dir") ?? "/var/lib/zookeeper/data";
-  const hasUnknownStart = listOtherScripts(container, sources, files, [dataDir]).length > 0;
+  const hasUnknownStart = hasUnknownHook(pod) || listInitScripts(pod, [dataDir]).length > 0;
   return {
-    files,
+    files: pod.files,
     hasUnknownStart,
     id: hasUnknownStart ? undefined : { offset: 1 },
-    usesList: list?.source === "variables",
+    usesList: pod.list?.source === "variables",
     dataDir,
     dataLogDir: options.get("data_log_dir") ?? "/var/lib/zookeeper/log",
     myidDir: dataDir,
@@ -76,102 +87,99 @@ function readTutorial({ container, sources, list }: Pod, files: PodFiles): PodSt
   };
 }
 
-function readAs(profile: ImageProfile, pod: Pod, files: PodFiles): PodStart {
-  const isKnownImage = findImageProfile(pod.container.image) !== undefined;
-  const { imageDataDir, areKnown, ...folders } = readFolders(profile, files);
-  const start = readWholeStart(profile, pod, files, folders.dataDir);
-  const mountedId = files.readFile(`${folders.dataDir}/myid`);
-  // Confluent's image writes the file at each start.
-  const isFromFile = profile !== confluentImage && (start?.written !== undefined || mountedId !== undefined);
-  let id: PodId | undefined;
-  if (isFromFile) id = start?.written ? { offset: start.written.offset } : parseId(mountedId);
-  else if (start?.exported !== undefined) id = { offset: start.exported };
-  else id = readIdVariable(profile, pod, files, imageDataDir);
-  const usesList = start !== undefined && isListInUse(profile, start, pod, files);
+function readAs(profile: ImageProfile, pod: Pod): PodStart {
+  const { files, isKnownImage } = pod;
+  const { imageDataDir, dataDir, dataLogDir, areKnown } = readFolders(profile, files);
+  const start = readWholeStart(profile, pod, dataDir);
+  const mountedId = files.readFile(`${dataDir}/myid`);
+  const isFromFile = !profile.overwritesMyid && (start?.written !== undefined || mountedId !== undefined);
+  const myidDir = isFromFile || !isKnownImage ? dataDir : imageDataDir;
+  const places = { files, dataDir, dataLogDir, myidDir, configFile: isKnownImage ? profile.configFile : undefined };
   // Without the entrypoint, no variable has an effect.
   const isRead = start?.runs === "entrypoint" || (start?.runs === "server" && isFromFile);
-  return {
-    ...folders,
-    files,
-    // An unknown image may compute the id itself.
-    hasUnknownStart: !isRead || (start.runs === "server" && !usesList) || (!isKnownImage && !id),
-    id: isRead ? id : undefined,
-    usesList: isRead && usesList,
-    myidDir: isFromFile || !isKnownImage ? folders.dataDir : imageDataDir,
-    configFile: isKnownImage ? profile.configFile : undefined,
-    areFoldersCertain: isRead && isKnownImage && areKnown && usesList,
-  };
+  if (!isRead) return { ...places, hasUnknownStart: true, id: undefined, usesList: false, areFoldersCertain: false };
+
+  let id: PodId | undefined;
+  if (isFromFile) id = start.written ? { offset: start.written.offset } : parseId(mountedId);
+  else if (start.exported !== undefined) id = { offset: start.exported };
+  else id = readIdVariable(profile, pod, imageDataDir);
+  const usesList = isListInUse(profile, start, pod);
+  // An unknown image may compute the id itself.
+  const hasUnknownStart = (!isKnownImage && !id) || (start.runs === "server" && !usesList);
+  return { ...places, hasUnknownStart, id, usesList, areFoldersCertain: isKnownImage && areKnown && usesList };
 }
 
 /** A mounted zoo.cfg names the folders. The image still writes myid into its own. */
 function readFolders(profile: ImageProfile, files: PodFiles) {
   const { dataDirVariable, dataLogDirVariable, configFile = "" } = profile;
-  const given = [dataDirVariable, dataLogDirVariable].map((name) => name && files.readVariable(name));
-  const [data, log] = given.map((value) => (value && !hasPlaceholder(value) ? value : undefined));
-  const imageDataDir = data ?? profile.dataDir;
+  const variables = [dataDirVariable, dataLogDirVariable].map((name) => name && files.readVariable(name));
+  const [givenData, givenLog] = variables.map((value) => (value && !hasPlaceholder(value) ? value : undefined));
+  const imageDataDir = givenData ?? profile.dataDir;
   const mounted = readProperties(files.readFile(configFile) ?? "", "java");
-  const find = (name: string) => mounted.findLast(({ key }) => key === name)?.value.trim();
+  const settings = ["dataDir", "dataLogDir"].map((name) => mounted.findLast(({ key }) => key === name)?.value.trim());
+  const [dataDir = imageDataDir, dataLogDir] = settings;
   return {
     imageDataDir,
-    dataDir: (find("dataDir") ?? imageDataDir).replace(/\/+$/, ""),
-    dataLogDir: mounted.length > 0 ? find("dataLogDir") : (log ?? profile.dataLogDir),
-    areKnown: !hasPlaceholder([...given, find("dataDir"), find("dataLogDir")].join()),
+    dataDir: dataDir.replace(/\/+$/, ""),
+    dataLogDir: mounted.length > 0 ? dataLogDir : (givenLog ?? profile.dataLogDir),
+    areKnown: ![...variables, ...settings].some((value) => value && hasPlaceholder(value)),
   };
 }
 
 /** The command together with the init containers and the hook. Undefined if one of them has no known form. */
-function readWholeStart(profile: ImageProfile, pod: Pod, files: PodFiles, dataDir: string): Start | undefined {
-  const { container, sources } = pod;
-  const { dataDirVariable = "", configFile = "", entrypoint = "" } = profile;
-  const script = toScript(listWords(profile, readCommand(container.fields)), (path) => files.readFile(path));
-  const { id } = profile.variables;
-  const start = readStart(
-    script,
-    profile,
-    container.variables.has(id) || !hasPlaceholder(files.readVariable(id) ?? "$"),
-  );
-  if (!start || files.findVolume(entrypoint.replace(/ .*/, ""))) return undefined;
-  if (readsOtherHostname(script, files)) return undefined;
+function readWholeStart(profile: ImageProfile, pod: Pod, dataDir: string): Start | undefined {
   const myid = `${dataDir}/myid`;
-  const folder = files.readVariable(dataDirVariable) || profile.dataDir;
-  const file = start.written?.file.replace(new RegExp(`^\\$\\{?${dataDirVariable}\\}?(?=/)`), folder);
-  if (file !== undefined && file !== myid) return undefined;
+  const start = readOwnCommand(profile, pod, myid);
+  if (!start || hasUnknownHook(pod)) return undefined;
+  const [init, ...others] = listInitScripts(pod, [dataDir, profile.configFile ?? ""]);
+  if (!init) return start;
 
-  const [other, ...more] = listOtherScripts(container, sources, files, [dataDir, configFile]);
-  if (!other) return start;
-  if (other.files && readsOtherHostname(other.script, other.files)) return undefined;
-  const { runs, written } = readStart(other.script, profile) ?? {};
-  const target = written && other.files && locateFolder(written.file, other.files.mounts);
-  const writesMyid = runs === "nothing" && target !== undefined && target === locateFolder(myid, files.mounts);
-  return writesMyid && more.length === 0 ? { ...start, written: start.written ?? written } : undefined;
+  // One init container may write myid, and do nothing else.
+  if (others.length > 0 || readsOtherHostname(init.script, init.files)) return undefined;
+  const { runs, written } = readStart(init.script, profile) ?? {};
+  if (runs !== "nothing" || !written) return undefined;
+  const target = locateFolder(written.file, init.files.mounts);
+  if (target === undefined || target !== locateFolder(myid, pod.files.mounts)) return undefined;
+  return { ...start, written: start.written ?? written };
 }
 
-/** The shell keeps a HOSTNAME that `env` sets, as to the name of the node. */
+function readOwnCommand(profile: ImageProfile, { container, files }: Pod, myid: string): Start | undefined {
+  const { entrypoint = "", dataDirVariable = "" } = profile;
+  // A volume may replace the image's entrypoint.
+  if (files.findVolume(entrypoint.replace(/ .*/, ""))) return undefined;
+  const script = toScript(readCommand(container.fields), entrypoint, files);
+  if (readsOtherHostname(script, files)) return undefined;
+  const start = readStart(script, profile, files.hasVariable(profile.variables.id));
+  if (!start?.written) return start;
+  // As in `$ZOO_DATA_DIR/myid`.
+  const folder = files.readVariable(dataDirVariable) || profile.dataDir;
+  const file = start.written.file.replace(new RegExp(`^\\$\\{?${dataDirVariable}\\}?(?=/)`), folder);
+  return file === myid ? start : undefined;
+}
+
+/** The shell keeps a HOSTNAME that `env` sets, such as the name of the node. */
 function readsOtherHostname(script: string | undefined, files: PodFiles): boolean {
-  if (!script?.includes("{HOSTNAME") || !files.hasEnvEntry("HOSTNAME")) return false;
+  if (!script?.includes("{HOSTNAME") || !files.findEnvEntry("HOSTNAME")) return false;
   return files.readVariable("HOSTNAME") !== "$(metadata.name)";
 }
 
-/** The scripts of the hook and the init containers that can write to `paths`. An unknown image may use any volume. */
-function listOtherScripts(container: Container, sources: Pod["sources"], files: PodFiles, paths: readonly string[]) {
-  const used = findImageProfile(container.image) ? paths : files.mounts.map(({ target }) => target);
-  const places = used.flatMap((path) =>
-    isProjected(files.findVolume(path)) ? [] : (locateFolder(path, files.mounts) ?? []),
-  );
-  const overlaps = (place: string) => places.some((one) => one.startsWith(place) || place.startsWith(one));
-  const read = (fields: Record<string, unknown>, own: PodFiles) => {
-    const { entrypoint, args = [] } = readCommand(fields);
-    return toScript([...(entrypoint ?? []), ...args], (path) => own.readFile(path)) || undefined;
-  };
-  const scripts: { script: string | undefined; files?: PodFiles }[] = [];
-  for (const fields of mappingsIn(podSpecOf(sources[0])["initContainers"])) {
-    const own = new PodFiles(fields, sources);
-    if (own.mounts.some(({ source }) => overlaps(source.replace(/\/*$/, "/"))))
-      scripts.push({ script: read(fields, own), files: own });
-  }
+function hasUnknownHook({ container, files }: Pod): boolean {
   const { exec } = fieldsOf(fieldsOf(container.fields["lifecycle"])["postStart"]);
-  if (exec) scripts.push({ script: read(fieldsOf(exec), files) });
-  return scripts.filter(({ script }) => !onlyPreparesFolders(script));
+  return Boolean(exec) && !onlyPreparesFolders(toScript(readCommand(fieldsOf(exec)), undefined, files));
+}
+
+/** The scripts of the init containers that may write files to `paths`. An unknown image may use any volume. */
+function listInitScripts({ sources, files, isKnownImage }: Pod, paths: readonly string[]) {
+  const used = isKnownImage ? paths : files.mounts.map(({ target }) => target);
+  const writable = used.filter((path) => !isProjected(files.findVolume(path)));
+  const places = writable.flatMap((path) => locateFolder(path, files.mounts) ?? []);
+  const overlaps = (place: string) => places.some((one) => one.startsWith(place) || place.startsWith(one));
+  return mappingsIn(podSpecOf(sources[0])["initContainers"]).flatMap((fields) => {
+    const own = new PodFiles(fields, sources);
+    if (!own.mounts.some(({ source }) => overlaps(withSlash(source)))) return [];
+    const script = toScript(readCommand(fields), undefined, own);
+    return onlyPreparesFolders(script) ? [] : { script, files: own };
+  });
 }
 
 /** Kubernetes fills such a volume, and mounts it read-only. */
@@ -179,16 +187,16 @@ function isProjected(volume: Record<string, unknown> = {}): boolean {
   return ["configMap", "secret", "projected"].some((kind) => kind in volume);
 }
 
-function readIdVariable(profile: ImageProfile, pod: Pod, files: PodFiles, dataDir: string): PodId | undefined {
+function readIdVariable(profile: ImageProfile, pod: Pod, dataDir: string): PodId | undefined {
+  const { files, sources, isKnownImage } = pod;
   const variable = profile.variables.id;
   const value = files.readVariable(variable);
   if (value === podIndex) return { offset: 0, variable };
   if (value) return parseId(value);
-  const hasDefault = findImageProfile(pod.container.image) !== undefined && !profile.requiresIdAndPort;
-  // A folder of the node may have a myid file, as may anything that mentions one.
-  const mayHaveFile =
-    files.findVolume(dataDir)?.["hostPath"] || pod.sources.some(({ fields }) => /myid\b/.test(JSON.stringify(fields)));
-  return hasDefault && !mayHaveFile ? { fixed: 1 } : undefined;
+  if (!isKnownImage || profile.requiresIdAndPort) return undefined;
+  // The default applies only without a myid file. A folder of the node may have one, as may anything that mentions one.
+  if (files.findVolume(dataDir)?.["hostPath"]) return undefined;
+  return sources.some(({ fields }) => /myid\b/.test(JSON.stringify(fields))) ? undefined : { fixed: 1 };
 }
 
 function parseId(text = ""): PodId | undefined {
@@ -196,13 +204,13 @@ function parseId(text = ""): PodId | undefined {
 }
 
 /** An image writes no zoo.cfg if one is mounted, and reads none from another folder. */
-function isListInUse({ configFile = "" }: ImageProfile, { runs }: Start, { container, list }: Pod, files: PodFiles) {
-  const isFile = list?.source === "file";
-  if (!findImageProfile(container.image)) return isFile || (runs === "entrypoint" && list?.source === "variables");
-  const isMoved = ({ name, value }: { name: string; value: string }) =>
-    /^(?:ZOOCFG|ZOO_CONF_DIR)/.test(name) && `${value}/zoo.cfg` !== configFile;
-  if (container.variables.all.some(isMoved)) return false;
-  const volume = files.findVolume(configFile);
-  if (isProjected(volume)) return isFile;
-  return runs === "entrypoint" && list?.source === "variables" && !volume?.["hostPath"];
+function isListInUse({ configFile = "" }: ImageProfile, { runs }: Start, pod: Pod): boolean {
+  const isFromFile = pod.list?.source === "file";
+  const isFromVariables = pod.list?.source === "variables" && runs === "entrypoint";
+  if (!pod.isKnownImage) return isFromFile || isFromVariables;
+  const folders = pod.container.variables.all.filter(({ name }) => configFolderVariable.test(name));
+  if (folders.some(({ value }) => `${value}/zoo.cfg` !== configFile)) return false;
+  const volume = pod.files.findVolume(configFile);
+  if (isProjected(volume)) return isFromFile;
+  return isFromVariables && !volume?.["hostPath"];
 }

@@ -48,7 +48,7 @@ export interface Mount {
   /** A path on the host, or the name of a volume with its subpath. Empty for an anonymous volume. */
   readonly source: string;
   readonly target: string;
-  /** The same source may still stand for different folders. */
+  /** Two mounts with this source may still be different folders. */
   readonly isUncertain?: boolean;
 }
 
@@ -68,7 +68,7 @@ export function parseMounts(volumes: unknown, declared?: Record<string, unknown>
   });
 }
 
-const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
+export const withSlash = (path: string) => `${path.replace(/\/+$/, "")}/`;
 
 /** The innermost mount around the path. At the same target, that of an override file comes last. */
 export function findMount<T extends Mount>(path: string, mounts: readonly T[]): T | undefined {

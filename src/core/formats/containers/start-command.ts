@@ -32,30 +32,41 @@ export function listPossibleProfiles(image: string | undefined): readonly ImageP
 export function isOwnStart(image: string | undefined, command: StartCommand): boolean {
   if (!command.entrypoint && !command.args) return true;
   return listPossibleProfiles(image).some((profile) => {
-    const start = readStart(toScript(listWords(profile, command)), profile, true);
+    const start = readStart(toScript(command, profile.entrypoint), profile, true);
     return start?.runs === "entrypoint" && start.exported === undefined && !start.written;
   });
 }
 
-/** An entrypoint drops the image's arguments. Confluent's image has only arguments. */
-export function listWords({ entrypoint: own = "" }: ImageProfile, { entrypoint, args }: StartCommand): string[] {
-  if (entrypoint) return [...entrypoint, ...(args ?? [])];
-  const words = own.split(" ");
-  if (!args) return words;
-  return words.length > 1 ? [...words.slice(0, 1), ...args] : [...args];
-}
-
-/** The shell text that the words run. Undefined if it is not known. */
-export function toScript(words: readonly string[], readFile?: (path: string) => string | undefined) {
+/**
+ * Returns the shell text that a container runs, or undefined if it is not known.
+ * @param ownStart the image's own command, if the image is known
+ * @param files the container's mounted files, which may hold the script
+ */
+export function toScript(
+  command: StartCommand,
+  ownStart = "",
+  files?: { readFile(path: string): string | undefined },
+): string | undefined {
+  const words = listWords(command, ownStart.split(" "));
   const [program = "", ...args] = words;
   if (!/(?:^|\/)(?:ba)?sh$/.test(program)) {
-    const arePlain = words.every((word) => /^[\w./:=,+-]+$/.test(word));
-    return readFile?.(program) ?? (arePlain ? words.join(" ") : undefined);
+    const mounted = files?.readFile(program);
+    if (mounted !== undefined) return mounted || undefined;
+    return words.every((word) => /^[\w./:=,+-]+$/.test(word)) ? words.join(" ") : undefined;
   }
-  const last = args.pop() ?? "";
-  if (!args.every((flag) => /^-[ceux]+$/.test(flag))) return undefined;
-  const script = args.join().includes("c") ? last : readFile?.(last);
-  return script && `#!${program}\n${script}`;
+  const flags = args.slice(0, -1);
+  const operand = args.at(-1) ?? "";
+  if (!flags.every((flag) => /^-[ceux]+$/.test(flag))) return undefined;
+  const script = flags.some((flag) => flag.includes("c")) ? operand : files?.readFile(operand);
+  // The first line keeps the shell's name, because Bitnami's script needs bash.
+  return script ? `#!${program}\n${script}` : undefined;
+}
+
+/** An entrypoint drops the image's arguments. Confluent's image has only arguments. */
+function listWords({ entrypoint, args }: StartCommand, own: readonly string[]): readonly string[] {
+  if (entrypoint) return [...entrypoint, ...(args ?? [])];
+  if (!args) return own;
+  return own.length > 1 ? [...own.slice(0, 1), ...args] : args;
 }
 
 /**
