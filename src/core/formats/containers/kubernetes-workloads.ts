@@ -22,7 +22,7 @@ import {
   type Sources,
 } from "./kubernetes.ts";
 import { holdsFiles, listValues, type ManifestConfig, readConfigs, writesServerLines } from "./kubernetes-configs.ts";
-import { type PodStart, readPodStart } from "./pod-start.ts";
+import { type PodId, type PodStart, readPodStart } from "./pod-start.ts";
 import { isServerLine, parseServerAddress, podNumberIn } from "./server-line.ts";
 
 /** A StatefulSet, a Deployment or another object whose pods run ZooKeeper. */
@@ -257,17 +257,10 @@ function readWorkload(set: PodSet, configs: readonly ManifestConfig[]): Workload
   const starts = containers.map((container) => readPodStart(container, sources, list));
   // A sidecar may have the server's image.
   const start = starts.find(({ hasUnknownStart }) => !hasUnknownStart) ?? starts[0];
-  const isRead =
-    start?.areFoldersCertain && !start.hasUnknownStart && !containers.some(({ fields }) => fields["envFrom"]);
-  const isScripted = !isRead && containers.some(({ mayHaveMoreSettings }) => mayHaveMoreSettings);
   const hasList = set.writesList || containers.some(({ variables }) => variables.get(...serverListVariables));
   const isKnown = list || (containers.length > 0 && containers.every(cannotGetServerList));
   const unknownList = hasList ? "certain" : "possible";
-  const isLeftOpen = ({ kind, name }: Unevaluated) =>
-    kind !== "script" && !(start?.id && serverIdVariables.includes(name));
-  const unevaluated = isScripted
-    ? [{ kind: "script", name: set.name } as const]
-    : servers.flatMap((server) => server.unevaluated.filter(isLeftOpen));
+  const unevaluated = listUnevaluated(set, start);
   return {
     ...set,
     list,
@@ -277,22 +270,31 @@ function readWorkload(set: PodSet, configs: readonly ManifestConfig[]): Workload
     start,
     unevaluated,
     idVariable: serverIdVariables.find((name) => containers.some(({ variables }) => variables.has(name))),
-    numbered: findIdOffset(
-      sources.concat(list?.object ?? []).filter(({ file }) => file === set.file),
-      start,
-    ),
+    numbered: findIdOffset(set, list, start?.id),
   };
 }
 
-function findIdOffset(sources: readonly KubernetesObject[], start: PodStart | undefined): Workload["numbered"] {
-  const lines = sources.flatMap(({ document }) =>
+function listUnevaluated({ name, containers, servers }: PodSet, start: PodStart | undefined): Unevaluated[] {
+  const hasEnvFrom = containers.some(({ fields }) => fields["envFrom"]);
+  const isStartRead = start?.areFoldersCertain && !start.hasUnknownStart && !hasEnvFrom;
+  const mayHaveMore = containers.some(({ mayHaveMoreSettings }) => mayHaveMoreSettings);
+  if (mayHaveMore && !isStartRead) return [{ kind: "script", name }];
+  const isKnownId = (one: Unevaluated) => start?.id && serverIdVariables.includes(one.name);
+  return servers.flatMap(({ unevaluated }) => unevaluated.filter((one) => one.kind !== "script" && !isKnownId(one)));
+}
+
+/** A proven offset overrules a guessed one. */
+function findIdOffset(set: PodSet, list: ManifestConfig | undefined, id: PodId | undefined): Workload["numbered"] {
+  const objects = set.sources.concat(list?.object ?? []).filter(({ file }) => file === set.file);
+  const lines = objects.flatMap(({ document }) =>
     document.lines.map((text, index) => ({ text, line: document.firstLine + index })),
   );
   const guessed = guessIdOffset(lines);
-  if (!start?.id || !("offset" in start.id) || guessed?.from === start.id.offset) return guessed;
-  const signs = start.id.variable ? [/pod-index/] : [/\$\(\(/, /HOSTNAME/, /\bcommand\b/];
+  if (!id || "fixed" in id || guessed?.from === id.offset) return guessed;
+  // The report quotes the line with the best sign.
+  const signs = id.variable ? [/pod-index/] : [/\$\(\(/, /HOSTNAME/, /\bcommand\b/];
   const [line] = signs.flatMap((sign) => lines.find(({ text }) => sign.test(text)) ?? []);
-  return line && { from: start.id.offset, ...line };
+  return line && { from: id.offset, ...line };
 }
 
 /** Recognizes `echo $((ORD+1)) > /data/myid` anywhere in a longer script. */
