@@ -147,11 +147,15 @@ function findDestination(question: Question, facts: Facts): Destination {
   // The script of a StatefulSet may replace such a host in each pod.
   if (isOwnHost(host)) return from.set && from.hasUnknownStart ? "unmatched" : followOwnHost(question, facts);
   const isOpenPodHost = from.site.orchestrator === "kubernetes" && hasPlaceholder(host);
-  if (!from.set && !isOpenPodHost) return followHost(question);
-  // Whether the Services of a StatefulSet exist is not checked, so any other host may lead to a pod.
+  return from.set || isOpenPodHost ? followPodHost(question) : followHost(question);
+}
+
+function followPodHost(question: Question): Destination {
+  const { from, host } = question;
   const pods = resolveHost(host, from.placement, from.site);
-  const [pod, ...others] = pods.length > 1 ? pods.filter((one) => !isInOtherNamespace(one, question)) : pods;
+  // Whether the Services of a StatefulSet exist is not checked, so any other host may lead to a pod.
   if (pods.length === 0) return "unmatched";
+  const [pod, ...others] = pods.length > 1 ? pods.filter((one) => !isInOtherNamespace(one, question)) : pods;
   return pod && others.length === 0 ? pod : unknown("container");
 }
 
@@ -292,8 +296,10 @@ const knowsId = (server: SetupServer, id: number, facts: Facts) => server.isIdPr
 
 /** A zoo.cfg in the input stands for the lists that could not be read. A script may not use the one that is mounted. */
 function knowsList({ isListProven, hasUnknownStart, config }: SetupServer, { configs }: Facts): boolean {
+  if (isListProven) return true;
   const files = configs.filter(({ origin, list }) => origin === undefined && !list);
-  return isListProven || files.some((file) => !hasUnknownStart || (file !== config && !file.mountedBy));
+  if (!hasUnknownStart) return files.length > 0;
+  return files.some((file) => file !== config && !file.mountedBy);
 }
 
 function judgeMyidFolder({ dataDir, imageDataDir, mounts, isCertain, setup }: SetupServer): Answer {
@@ -332,19 +338,29 @@ interface Gap {
  */
 export function findOpenLines(facts: Facts, acceptsStart: boolean): Doubt | undefined {
   const links = listEnsembleLinks(facts);
-  const answers = [...links, ...judgeUnfollowedLines(links, facts)];
-  const gaps: Gap[] = [
-    ...answers.flatMap(({ answer, ...link }) => (answer.kind === "unknown" ? { ...link, unknown: answer.reason } : [])),
+  const all: Gap[] = [
+    ...findUnknownAnswers(links, facts),
     ...findPossibleConflicts(links, facts),
     ...findUnknownPods(facts).map((line) => ({ line, unknown: "container" as const })),
     ...findMisledLines(facts),
-  ].filter((gap) => !(acceptsStart && isLeftToStart(gap)));
+  ];
+  const gaps = acceptsStart ? all.filter((gap) => !isLeftToStart(gap)) : all;
   if (gaps.length === 0) return undefined;
-  const lines = quoteEachId<Pick<OpenLine, "unknown" | "isScripted">>(
-    gaps.map((gap) => ({ line: gap.line, unknown: gap.unknown, ...(isLeftToStart(gap) && { isScripted: true }) })),
+  const lines: OpenLine[] = quoteEachId(
+    gaps.map((gap) => ({
+      line: gap.line,
+      unknown: gap.unknown,
+      ...(isLeftToStart(gap) && { isScripted: true as const }),
+    })),
   );
-  const [shownBy] = gaps.map((gap) => listCommands(gap, facts)).filter(({ length }) => length > 0);
+  const shownBy = gaps.map((gap) => listCommands(gap, facts)).find((commands) => commands.length > 0);
   return { why: "open-lines", lines, ...(shownBy && { shownBy }) };
+}
+
+function findUnknownAnswers(links: readonly Link[], facts: Facts): Gap[] {
+  return [...links, ...judgeUnfollowedLines(links, facts)].flatMap(({ line, server, answer }) =>
+    answer.kind === "unknown" ? { line, server, unknown: answer.reason } : [],
+  );
 }
 
 function isLeftToStart({ unknown, server }: Gap): boolean {
@@ -356,8 +372,9 @@ function judgeUnfollowedLines(links: readonly Link[], facts: Facts) {
   const servers = cached(listSetupServers, facts).filter(
     ({ config, list }) => list === "unknown" && !config?.servers.size,
   );
+  if (servers.length < 2) return [];
   const lines = listServerLines(facts.configs).filter(({ id }) => !links.some(({ line }) => line.id === id));
-  return (servers.length > 1 ? lines : []).flatMap((line) => {
+  return lines.flatMap((line) => {
     const server = servers.find(({ id }) => id === line.id) ?? servers.find(({ id }) => id === undefined);
     return server ? { line, server, answer: judgeServer(server, line.id, facts) } : [];
   });
@@ -381,8 +398,9 @@ function findPossibleConflicts(links: readonly Link[], facts: Facts): Gap[] {
 function listCommands({ unknown, server }: Gap, facts: Facts): string[] {
   if (!server || !["id", "list", "folder"].includes(unknown)) return [];
   const { exec, configFile, dataDir } = server;
-  const files: string[] = [];
-  if (unknown === "id") files.push(`${(configFile && dataDir) ?? "DATADIR"}/myid`);
+  // An unknown image, which has no `configFile`, may keep its data anywhere.
+  const folder = configFile === undefined ? undefined : dataDir;
+  const files = unknown === "id" ? [`${folder ?? "DATADIR"}/myid`] : [];
   if (unknown !== "id" || !knowsList(server, facts)) files.push(configFile ?? "CONFDIR/zoo.cfg");
   return files.map((file) => [...exec, "cat", file].map(shellQuote).join(" "));
 }

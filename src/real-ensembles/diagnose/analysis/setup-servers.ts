@@ -130,8 +130,10 @@ function listPods(workload: Workload, config: ConfigFile | undefined, lineCount:
   const { start, pods } = workload;
   if (!start) return [];
   const isSet = isStatefulSet(workload);
-  // `pod-names.ts` reports the pods beyond the list. A Deployment without replicas stands for its stopped pod.
-  const length = Math.min(isSet ? pods.count : Math.max(pods.count, 1), Math.max(lineCount, 2));
+  // A Deployment without replicas stands for its stopped pod.
+  const count = isSet ? pods.count : Math.max(pods.count, 1);
+  // `pod-names.ts` reports the pods beyond the list.
+  const length = Math.min(count, Math.max(lineCount, 2));
   return Array.from({ length }, (_, index) => {
     const number = pods.start + index;
     const id = start.id && ("fixed" in start.id ? start.id.fixed : number + start.id.offset);
@@ -165,15 +167,9 @@ function describePod({ workload, start, config, ordinal, name, id }: Pod): Omit<
 }
 
 function placePod(pod: Pod, lines: readonly ConfigServer[]): Placement {
-  const { workload, ordinal, name, id } = pod;
+  const { workload, name } = pod;
   const { spec } = templateOf(workload);
-  const own = lines.flatMap((line) =>
-    line.endpoints.flatMap(({ host }) => (leadsToPod(host, pod) ? { host, id: line.id } : [])),
-  );
-  // Another cluster may have a pod of the same name.
-  const hasOwnLine = ordinal !== undefined && own.some((line) => line.id === id);
-  const hosts = own.filter((line) => !hasOwnLine || line.id === id).map(({ host }) => host);
-  const networks = new Map([["cluster", [...new Set(hosts)]]]);
+  const networks = new Map([["cluster", listHostsOfPod(pod, lines)]]);
   if (spec["hostNetwork"]) networks.set(hostNetwork, []);
   return {
     name,
@@ -184,6 +180,15 @@ function placePod(pod: Pod, lines: readonly ConfigServer[]): Placement {
     addedHosts: new Map(),
     hostPorts: [],
   };
+}
+
+function listHostsOfPod(pod: Pod, lines: readonly ConfigServer[]): string[] {
+  const all = lines.flatMap(({ id, endpoints }) => endpoints.map(({ host }) => ({ id, host })));
+  const leading = all.filter(({ host }) => leadsToPod(host, pod));
+  // Another cluster may have a pod of the same name, so a StatefulSet's pod prefers the lines with its own id.
+  const own = leading.filter(({ id }) => id === pod.id);
+  const chosen = pod.ordinal !== undefined && own.length > 0 ? own : leading;
+  return [...new Set(chosen.map(({ host }) => host))];
 }
 
 function leadsToPod(host: string, { workload, ordinal }: Pod): boolean {
