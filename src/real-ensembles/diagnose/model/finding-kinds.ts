@@ -133,7 +133,7 @@ export const findingKinds = [
   "commands-closed",
 ] as const satisfies readonly Finding["kind"][];
 
-/** `--ignore` takes this name too. It is no finding, but the doubt about a start command that has no known form. */
+/** `--ignore` takes this name too. It is not a finding. It names the doubt about a start command that has no known form. */
 export const startCommand = "start-command";
 
 export const ignorableNames: readonly string[] = [...findingKinds, startCommand];
