@@ -104,7 +104,7 @@ const memberKey = /^(?:server|group|weight)\./;
 /** Clients such as Kafka mention ZooKeeper too, so names count only if no StatefulSet has a better sign. */
 function findZooKeeperObjects(objects: readonly KubernetesObject[]): KubernetesObject[] {
   const mentioning = objects.filter(
-    (object) => !isClientTask(object) && /zookeeper|ZOO_|zoo\.cfg/i.test(JSON.stringify(object.fields)),
+    (object) => /zookeeper|ZOO_|zoo\.cfg/i.test(JSON.stringify(object.fields)) && !isClientTask(object),
   );
   const certain = mentioning.filter((object) => extractContainers(object).some(runsZooKeeper));
   if (certain.some(isStatefulSet)) return certain;

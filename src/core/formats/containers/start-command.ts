@@ -32,9 +32,17 @@ export function listPossibleProfiles(image: string | undefined): readonly ImageP
 export function isOwnStart(image: string | undefined, command: StartCommand): boolean {
   if (!command.entrypoint && !command.args) return true;
   return listPossibleProfiles(image).some((profile) => {
-    const start = readStart(toScript(command, profile.entrypoint), profile, true);
+    const script = toScript(command, profile.entrypoint);
+    // Every container of a manifest comes here, and parsing its script takes much longer than this search.
+    if (!script || !mentionsEntrypoint(script, profile)) return false;
+    const start = readStart(script, profile, true);
     return start?.runs === "entrypoint" && start.exported === undefined && !start.written;
   });
+}
+
+function mentionsEntrypoint(script: string, { entrypoint, linkedEntrypoint }: ImageProfile): boolean {
+  const text = script.replaceAll('"', "");
+  return [entrypoint, linkedEntrypoint].some((start) => start && text.includes(start.replace(/ .*/, "")));
 }
 
 /**
