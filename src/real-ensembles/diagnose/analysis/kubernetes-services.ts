@@ -14,15 +14,14 @@ import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
 import type { Unknown } from "../model/diagnosis.ts";
 
-export function templateOf(workload: Workload) {
-  const { kind, fields } = workload;
+export function podLabelsOf({ kind, fields }: Workload): Record<string, unknown> {
   const { metadata } = kind === "Pod" ? fields : fieldsOf(fieldsOf(fields["spec"])["template"]);
-  return { labels: fieldsOf(fieldsOf(metadata)["labels"]), spec: podSpecOf(workload) };
+  return fieldsOf(fieldsOf(metadata)["labels"]);
 }
 
 /** The Services that the host may name in the namespace of the workload. */
 function findServices(workload: Workload, host: string): KubernetesObject[] {
-  const { hostname, subdomain } = templateOf(workload).spec;
+  const { hostname, subdomain } = podSpecOf(workload);
   const parts = host.split(".");
   // `pod-names.ts` checks the Service that names the pods of a StatefulSet.
   if (parts[1] === workload.serviceName) return [];
@@ -38,7 +37,7 @@ export function findSelector(workload: Workload, host: string): [string, unknown
   const { selector } = specs[0] ?? {};
   if (!selector || specs.some((spec) => JSON.stringify(spec["selector"]) !== JSON.stringify(selector)))
     return undefined;
-  const { labels } = templateOf(workload);
+  const labels = podLabelsOf(workload);
   const entries = Object.entries(selector);
   // Kustomize and OpenShift add labels to a pod, and envsubst fills in values.
   const mayYetMatch = ([key, value]: [string, unknown]) =>
@@ -47,7 +46,7 @@ export function findSelector(workload: Workload, host: string): [string, unknown
 }
 
 export function selectsPod(workload: Workload, host: string): boolean {
-  const { labels } = templateOf(workload);
+  const labels = podLabelsOf(workload);
   return findSelector(workload, host)?.every(([key, value]) => textOf(labels[key]) === textOf(value)) ?? false;
 }
 
@@ -81,7 +80,7 @@ export const isStated = (namespace: string | undefined) => /^[a-z\d-]+$/.test(na
 function missesNamespace(host: string, from: Workload, targets: readonly Workload[], { objects }: Facts): boolean {
   if (objects.some(({ file, isMoved }) => isMoved && file === from.file)) return false;
   const parts = host.split(".");
-  const namesPod = targets.some((to) => parts[1] && parts[1] === (to.serviceName || templateOf(to).spec["subdomain"]));
+  const namesPod = targets.some((to) => parts[1] && parts[1] === (to.serviceName || podSpecOf(to)["subdomain"]));
   const [name, namespace = from.namespace, zone = "svc"] = namesPod ? parts.slice(1) : parts;
   if (zone !== "svc" || !isStated(namespace)) return false;
   const services = objects.flatMap((file) => file.objects).filter((one) => one.kind === "Service" && one.name === name);
@@ -105,7 +104,7 @@ function forward({ fields }: KubernetesObject, port: number, to: Workload): unkn
   const listed = listTcpPorts(ports).find((one) => one["port"] === port);
   const target = listed && (listed["targetPort"] || port);
   if (typeof target !== "string") return target;
-  const podPorts = mappingsIn(templateOf(to).spec["containers"]).flatMap((one) => listTcpPorts(one["ports"]));
+  const podPorts = mappingsIn(podSpecOf(to)["containers"]).flatMap((one) => listTcpPorts(one["ports"]));
   return podPorts.find(({ name }) => name === target)?.["containerPort"];
 }
 

@@ -302,10 +302,10 @@ function knowsList({ isListProven, hasUnknownStart, config }: SetupServer, { con
   return files.some((file) => file !== config && !file.mountedBy);
 }
 
-function judgeMyidFolder({ dataDir, imageDataDir, mounts, isCertain, setup }: SetupServer): Answer {
-  if (dataDir === undefined || imageDataDir === undefined || !setup) return yes;
-  const [read, written] = [dataDir, imageDataDir].map((folder) => locateFolder(folder, mounts));
-  if (dataDir.replace(/\/+$/, "") === imageDataDir.replace(/\/+$/, "") || (read && read === written)) return yes;
+function judgeMyidFolder({ dataDir, myidDir, mounts, isCertain, setup }: SetupServer): Answer {
+  if (dataDir === undefined || myidDir === undefined || !setup) return yes;
+  const [read, written] = [dataDir, myidDir].map((folder) => locateFolder(folder, mounts));
+  if (dataDir.replace(/\/+$/, "") === myidDir.replace(/\/+$/, "") || (read && read === written)) return yes;
   // A mounted folder may already have a myid file.
   return isCertain && read === undefined ? no("no-myid") : unknown("id");
 }

@@ -1,7 +1,7 @@
 /** Gives the servers of Compose, `docker run`, `docker inspect` and manifests one form, for `server-lines.ts`. */
 
 import { findImageProfile } from "../../../core/formats/containers/images.ts";
-import { mayShareNamespace } from "../../../core/formats/containers/kubernetes.ts";
+import { mayShareNamespace, podSpecOf } from "../../../core/formats/containers/kubernetes.ts";
 import { findPodNumber, isStatefulSet, type Workload } from "../../../core/formats/containers/kubernetes-workloads.ts";
 import { hostNetwork, type Placement, type Site } from "../../../core/formats/containers/placement.ts";
 import type { PodStart } from "../../../core/formats/containers/pod-start.ts";
@@ -20,7 +20,7 @@ import {
 import type { Facts } from "../facts/facts.ts";
 import { listServerLines } from "../facts/hosts.ts";
 import type { Evidence } from "../model/finding.ts";
-import { findSelector, isStated, selectsPod, templateOf } from "./kubernetes-services.ts";
+import { findSelector, isStated, selectsPod } from "./kubernetes-services.ts";
 
 export interface SetupServer extends Pick<Container, "setup"> {
   readonly placement: Placement;
@@ -49,8 +49,8 @@ export interface SetupServer extends Pick<Container, "setup"> {
   readonly mounts: readonly Mount[];
   readonly dataDir: string | undefined;
   readonly dataLogDir: string | undefined;
-  /** Where the image writes the myid file. */
-  readonly imageDataDir: string | undefined;
+  /** The folder that gets the myid file. */
+  readonly myidDir: string | undefined;
 }
 
 export function listSetupServers(facts: Facts): SetupServer[] {
@@ -62,7 +62,6 @@ function describeContainer(container: Container, { configs }: Facts): SetupServe
   if (!placed) return [];
   const mounted = configs.find(({ file }) => file === located?.config);
   const config = mounted ?? container.config;
-  const imageDataDir = container.config?.settings.get("dataDir")?.value;
   const isCertain = unevaluated.every(({ kind }) => kind === "config" && mounted);
   const id = /^\d+$/.test(myid?.text ?? "") ? Number(myid?.text) : undefined;
   const list = classifyList(config, isCertain);
@@ -85,7 +84,7 @@ function describeContainer(container: Container, { configs }: Facts): SetupServe
       mounts: located?.mounts ?? [],
       dataDir: config?.settings.get("dataDir")?.value,
       dataLogDir: mounted ? mounted.settings.get("dataLogDir")?.value : container.dataLogDir,
-      imageDataDir,
+      myidDir: container.config?.settings.get("dataDir")?.value,
     },
   ];
 }
@@ -162,13 +161,13 @@ function describePod({ workload, start, config, ordinal, name, id }: Pod): Omit<
     mounts: start.files.locateMounts(`${namespace}.${name}`),
     dataDir: start.dataDir,
     dataLogDir: start.dataLogDir,
-    imageDataDir: start.myidDir,
+    myidDir: start.myidDir,
   };
 }
 
 function placePod(pod: Pod, lines: readonly ConfigServer[]): Placement {
   const { workload, name } = pod;
-  const { spec } = templateOf(workload);
+  const spec = podSpecOf(workload);
   const networks = new Map([["cluster", listHostsOfPod(pod, lines)]]);
   if (spec["hostNetwork"]) networks.set(hostNetwork, []);
   return {
