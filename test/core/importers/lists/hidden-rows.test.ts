@@ -1,0 +1,112 @@
+import * as fc from "fast-check";
+import { expect, test } from "vitest";
+import { run } from "../../../cli/fake-io.ts";
+import { sampleRuns } from "../../../support/tiers.ts";
+import { problemsOf } from "../../scenario/helpers.ts";
+import { simulate } from "./simulate-table.ts";
+
+type Rows = readonly (readonly string[])[];
+
+const joinWith = (separator: string) => (rows: Rows) => rows.map((cells) => cells.join(separator)).join("\n");
+const layouts: readonly ((rows: Rows) => string)[] = [
+  ...[",", "，", ";", "\t", " ", "  ", " | "].map(joinWith),
+  (rows) => rows.map((cells) => `| ${cells.join(" | ")} |`).join("\n"),
+  (rows) => rows.map((cells) => `${cells.join(",")},`).join("\n"),
+  (rows) => rows.map((cells) => cells.map((cell) => cell.padEnd(20)).join("")).join("\n"),
+  (rows) => `<table>\n${rows.map((cells) => `<tr><td>${cells.join("</td><td>")}</td></tr>`).join("\n")}\n</table>`,
+];
+
+const readColumns = [
+  ["zxid", "9", "0x8", "7"],
+  ["epoch", "1", "1", "1"],
+  ["state", "follower", "follower", "leader"],
+  ["alive", "yes", "yes", "yes"],
+  ["host", "alpha", "beta", "gamma"],
+];
+
+/** Each word has "qz", which no message has. */
+const passwords = [
+  "qzhorse",
+  "qzmy qzsecret",
+  "qzmy  qzold qzsecret",
+  "qzmy,qzsecret",
+  "qz!p@qz (qzold)",
+  "7qz S2 qzdies.",
+];
+
+const columnOrders = fc
+  .tuple(
+    fc.subarray(readColumns, { minLength: 1 }),
+    fc.constantFrom("password", "login", "notes"),
+    fc.constantFrom(...passwords),
+  )
+  .map(([read, heading, password]) => [["sid", "1", "2", "3"], ...read, [heading, password, password, password]])
+  .chain((columns) => fc.shuffledSubarray(columns, { minLength: columns.length }));
+
+const damages = fc.record({
+  row: fc.integer({ min: 1, max: 3 }),
+  lost: fc.subarray([0, 1, 2, 3, 4, 5, 6], { maxLength: 3 }),
+  extraAt: fc.option(fc.nat(6), { freq: 2 }),
+  prefix: fc.constantFrom("", "", "", "#", "# "),
+});
+
+test("no output has a word of a password, whichever cells the rows lack or have in excess", async () => {
+  const changes = fc.array(damages, { minLength: 1, maxLength: 2 });
+  const law = fc.asyncProperty(columnOrders, fc.constantFrom(...layouts), changes, async (columns, layout, damaged) => {
+    const rows = [0, 1, 2, 3].map((row) => columns.map((column) => column[row] ?? ""));
+    for (const { row, lost, extraAt, prefix } of damaged) {
+      const cells = rows[row]?.filter((_, index) => !lost.includes(index)) ?? [];
+      if (extraAt !== null) cells.splice(extraAt, 0, "4");
+      rows[row] = [prefix + (cells[0] ?? ""), ...cells.slice(1)];
+    }
+    const stdin = layout(rows);
+    const { code, out, err } = await run(["explain", "-"], { stdin });
+    expect(out + err, stdin).not.toContain("qz");
+    expect([0, 1, 2], stdin).toContain(code);
+  });
+  await fc.assert(law, sampleRuns(1000));
+});
+
+test("an error about a cell gives its place and what was expected", async () => {
+  expect(await problemsOf("sid zxid password\n1 9 secret\n2 my secret\n", "f")).toEqual([
+    'f:3:3: zxid: expected a zxid (an integer, "0x…" or "epoch:counter"), found another value (not shown, because it may be a password from another column)',
+  ]);
+});
+
+test.each([
+  "sid 1 2 3\nzxid 9 8 7\npassword my secret my secret my secret\n",
+  "sid 1 2 3\npassword my secret\n",
+  "server rack password\nS1 a my secret\nS2 b my secret\n",
+])("a row of %j that is read as text is not quoted", async (text) => {
+  const { note } = await simulate(text);
+  expect(note).toContain("***");
+  expect(note).not.toContain("secret");
+});
+
+test("a typo is quoted if every column is read", async () => {
+  expect(await problemsOf("sid zxid host\n1 9 alpha\n2 0xg beta\n", "f")).toEqual([
+    expect.stringContaining('found "0xg"'),
+  ]);
+});
+
+test("a skipped line below the header is named by its number, and one above it is quoted", async () => {
+  const { leader, note } = await simulate(
+    "# exported by Ann\n# by hand\nsid,zxid,state,password\n1,8,up,a\n2,9,up,a\nfollower,hunter\n",
+  );
+  expect(leader).toBe(2);
+  expect(note).toContain('"# by hand"');
+  expect(note).toContain('"-:6: ***"');
+});
+
+test("a password under host is not called the name of a server", async () => {
+  const { leader, note } = await simulate("sid,zxid,host,notes\n1,8,zk-0,\n2,9,hunter7\n3,7,zk-2,\n");
+  expect(leader).toBe(2);
+  expect(note).toContain("zk-0");
+  expect(note).not.toContain("hunter");
+});
+
+test("sentences below a title that has the word node are quoted", async () => {
+  expect(await problemsOf("Node crash\nThree servers. S1 wobbles a bit.\n", "f")).toEqual([
+    expect.stringContaining("S1 wobbles"),
+  ]);
+});
