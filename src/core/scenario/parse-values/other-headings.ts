@@ -9,22 +9,16 @@ const hostName =
 const serverName = /^(?:(?:server|node|pod)?[ _-]?name|pod|address|地址|(?:服务器|节点|机器)名称?|名[称稱])$/i;
 const notesName = /^(?:_?comments?|notes?|remarks?|description|备注|備註|说明|說明|描述)$/i;
 
-const placeWords = [
-  "rack|zone|az|availability zone|region|dc|data ?cent(?:er|re)|site|location|city|room",
-  "[机機][房架柜櫃]|可用[区區]|[区區地]域|位置|城市|[数數][据據]中心",
-].join("|");
-const ownerWords = "owner|team|contact|[负負][责責]人|管理[员員]";
+const placeName =
+  /^(?:rack|zone|az|availability zone|region|dc|data ?cent(?:er|re)|site|location|city|room|[机機][房架柜櫃]|可用[区區]|[区區地]域|位置|城市|[数數][据據]中心)$/i;
+const ownerName = /^(?:owner|team|contact|[负負][责責]人|管理[员員])$/i;
 const inventoryWords = [
   "no\\.?|instance|container|endpoint|domain|序[号號]|[实實]例|容器|域名",
-  placeWords,
   "hardware|model|cpus?|cores|ram|memory|disks?|ssd|storage|硬件|配置|[规規]格|型[号號]|[内內]存|[磁硬][盘盤]",
   "software|os|operating system|jdk|java|image|version|release|[软軟]件|操作系[统統]|版本",
-  ownerWords,
 ];
 /** Only the whole heading counts, because "rack power" is not a place. */
 const inventoryName = new RegExp(`^(?:${inventoryWords.join("|")})$`, "i");
-const placeName = new RegExp(`^(?:${placeWords})$`, "i");
-const ownerName = new RegExp(`^(?:${ownerWords})$`, "i");
 
 export const isPlaceName = (name: string) => placeName.test(name);
 export const isOwnerName = (name: string) => ownerName.test(name);
@@ -43,7 +37,7 @@ export function isRemarkName(name: string): boolean {
 
 /** Such a column says what a server is called, where it is, what it is made of, or whose it is. */
 export function isInventoryName(name: string): boolean {
-  return [addressName, portName, inventoryName].some((pattern) => pattern.test(name));
+  return [addressName, portName, placeName, ownerName, inventoryName].some((pattern) => pattern.test(name));
 }
 
 export function isHostField(name: string): boolean {
