@@ -52,7 +52,7 @@ export interface OtherColumn {
   /** Validation reports the unknown words in the main column of states. */
   readonly isField?: true;
   /** A refusal may offer `--ignore-column`, because the column holds no field such as the zxid. */
-  readonly canBeIgnored?: boolean;
+  readonly canBeIgnored: boolean;
 }
 
 export function classifyColumn(heading: string, cells: readonly string[]): OtherColumn["kind"] {
