@@ -14,7 +14,7 @@ import {
 } from "../../scenario/parse-values/vote-tuples.ts";
 import { positionAt } from "../../text/line-and-column.ts";
 import { tableToDescription } from "./read-table.ts";
-import { blank, findUnlistedMark } from "./vote-marks.ts";
+import { blank, findUnlistedMark, harmlessWords } from "./vote-marks.ts";
 
 /** In characters. Real lists are much shorter. */
 export const maxVoteListLength = 10_000;
@@ -56,7 +56,7 @@ export function readVoteList(text: string, file: string, isInStory = false): Des
   }
   const sids = votes.map(({ numbers }) => numbers[order.indexOf("sid")] ?? "");
   if (hasOtherInformation(around, sids, isInStory)) return undefined;
-  const markAt = findUnlistedMark(around, harmlessWords);
+  const markAt = findUnlistedMark(around);
   if (markAt !== -1) {
     const [mark = ""] = /~~|<s>|./isu.exec(plain.slice(markAt)) ?? [];
     return new InputError([{ file, ...positionAt(plain, markAt), fault: ["markedVote", quote(mark)] }]);
@@ -81,9 +81,6 @@ function maskVotes(plain: string): string {
 const outcome =
   /[[(]\s*(?:(?:not |un)?elected|(?:new |the )?leader|winner|wins|loses|lost|[未没]?(?:被?选中|当选)(?:为?新?的?\s*(?:leader|领导者))?|落选|胜出)\s*[\])]/giu;
 
-const harmlessWords =
-  /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
-
 const introduction =
   /\b(?:the|their|they|these|first|initial|remaining|votes|ballots?|cast|send|are|were|is|as|follows)\b|[它他]们|初始|分别|如下|[的为是]/gi;
 
@@ -101,7 +98,7 @@ function hasOtherInformation(around: string, sids: readonly string[], isInStory:
   const judged = isInStory ? others.replace(introduction, " ") : others.slice(others.indexOf("\0"));
   // In `A (7, 1)`, the A identifies the server, so it would be wrong to assume that 7 is the sid.
   return (
-    hasSignificantWords(others) ||
+    significantWords.some((pattern) => pattern.test(others)) ||
     /\p{L}{2}/u.test(judged.replace(harmlessWords, " ")) ||
     findLetteredServers(around.split(/[^\p{L}\d]+/u)).length > 0
   );
@@ -135,7 +132,5 @@ const significantEnglish = new RegExp(
 const significantChinese =
   /[领領]导|[领領]導|主节点|主節點|leader|follower|observer|learner|epoch|zxid|[跟追][随隨]|[观觀]察|故障|宕|[当當]机|挂|掛|崩|死|停|[断斷]|失|[离離]|分[区區]|[网網]|机房|機房|重[启啟]|恢[复復]|[启啟][动動]|加入|新|旧|移除|[权權]重|分[组組]|[纪紀]元|任期|事[务務]|[写寫]|落后|落後|其[他它余餘]|[都均各每除不没沒未]/i;
 
-/** An importer must not skip such a text, or it could simulate the wrong scenario. */
-function hasSignificantWords(text: string): boolean {
-  return [/\d/, significantEnglish, significantChinese].some((pattern) => pattern.test(text));
-}
+/** An importer must not skip a text with these, or it could simulate the wrong scenario. */
+const significantWords = [/\d/, significantEnglish, significantChinese];

@@ -11,6 +11,9 @@ const arrows = "←-↙↜↝↦↩↪↰-↳⇄-⇆⇋⇌⇐-⇕⇠-⇣⇦-⇩�
 const invisible = String.raw`\s\p{Cf}\ufe0f`;
 const unlisted = new RegExp(`[^\\0\\d${invisible}${punctuation}${bullets}${formulas}${borders}${arrows}]`, "u");
 
+export const harmlessWords =
+  /(?:server|node|zk|sid|myid|votes?|voted|for|and|or|round|服务器|伺服器|节点|節點|机器|機器|投票|投给|选票|選票|第?[一二三四]?[次轮輪]|还是|[和与或])/gi;
+
 const shortWords = [
   // `S1`, `v_2`, `v(1, 8)`, `S1's`, `a vote` and `<b>`
   String.raw`(?!x)[a-z](?=[ _{-]{0,2}\d)|\b[sv](?=_?\0)|(?<=['’])s\b|\ba(?= [a-z])|</?[bipu]>`,
@@ -29,7 +32,7 @@ export const blank = (part: string) => " ".repeat(part.length);
  * Returns the offset of the first mark that is not listed, or -1.
  * @param around the text, with `\0` for each character of a vote
  */
-export function findUnlistedMark(around: string, harmlessWords: RegExp): number {
+export function findUnlistedMark(around: string): number {
   const struck = around.search(strike);
   if (struck !== -1) return struck;
   const titleEnd = around.indexOf("\0") + 1;
