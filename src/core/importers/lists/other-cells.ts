@@ -213,7 +213,7 @@ function isHarmless(text: string, { heading, kind }: OtherColumn, server: Report
   if (kind === "notes") return mayBeAnyNote;
   if (kind === "states") return isUp && isUnknown(text.trim());
   if (kind === "inventory") return isPlainText(text) || mayBeAnyNote;
-  // Of a server that is up, `disk: ok, ok, failed` says only that a disk has failed.
+  // `disk: ok, ok, failed` says only that a disk has failed, if its server is up.
   return kind === "unknown" && isInventoryName(heading) && mayBeAnyNote;
 }
 

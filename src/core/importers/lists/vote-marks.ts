@@ -1,4 +1,4 @@
-/** The characters that may stand before, between and after votes. Any other one may cross a vote out, as `†` or `叉` does. */
+/** The characters that may appear before, between and after votes. Any other one may cross a vote out, as `†` or `叉` does. */
 
 /** The text is NFKC-normalized, so the full-width forms are ASCII here. */
 const punctuation = "!-/:-@[-`{-~、。〈-】〔-〗〜‐-―‘-‟«»‹›′‖¦©®";
