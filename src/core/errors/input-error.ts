@@ -119,9 +119,9 @@ export function summarizeErrors(faults: readonly LocatedError[]): readonly Locat
 function hideQuotes({ quotable, ...error }: LocatedError): LocatedError {
   if (!quotable) return error;
   const { fault } = error;
-  if (fault[0] === "expected" && fault[2][0] === "written")
-    return { ...error, fault: ["expected", fault[1], ["hiddenValue"]] };
   const allowed = quotable.map(quote);
+  if (fault[0] === "expected" && fault[2][0] === "written" && !allowed.includes(fault[2][1]))
+    return { ...error, fault: ["expected", fault[1], ["hiddenValue"]] };
   const hide = (text: string) => (text.startsWith('"') && !allowed.includes(text) ? quote(hiddenText) : text);
   return { ...error, fault: maskSecretsIn(fault, hide) };
 }

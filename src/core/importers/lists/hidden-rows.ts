@@ -5,7 +5,7 @@
  *   2   my   secret      has lost its zxid, and still has three cells
  *   hunter2              has lost its sid too, and looks like a comment
  *
- * So from the header of such a table down, errors and notes quote only the headings.
+ * So from the header of such a table down, errors and notes quote only the headings and our own words for states.
  */
 
 import { formatProblem, InputError, type InputLocation, unlessRefused } from "../../errors/input-error.ts";
@@ -13,6 +13,7 @@ import { hiddenText } from "../../errors/quote-value.ts";
 import { htmlTablesToText, type Row, separators } from "../../formats/tables.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import type { ImportNotice, UnreadText } from "../../scenario/model/import-notice.ts";
+import { statusWords } from "../../scenario/model/server-states.ts";
 import { findTable } from "./find-table.ts";
 import { type Grid, isComment, toGrid } from "./grid.ts";
 import { sentenceEnd, splitWords, sureSeparator } from "./lines.ts";
@@ -25,8 +26,10 @@ export function hideRows(read: Description | InputError, text: string, file: str
   if (!(read instanceof InputError) && !read.tableLines) return read;
   const lines = (htmlTablesToText(text) ?? text).split("\n");
   const { headings, isHidden } = findHiddenLines(lines, file);
+  // The error about a second leader makes no sense without the word "leader".
+  const quotable = [...headings, ...statusWords];
   const limitQuotes = <T extends InputLocation>(location: T): T =>
-    isHidden(location.line ?? 0) ? { ...location, quotable: headings } : location;
+    isHidden(location.line ?? 0) ? { ...location, quotable } : location;
   if (read instanceof InputError) throw new InputError(read.faults.map(limitQuotes));
 
   const unevenRows = (read.unevenRows ?? []).map(({ line = 0 }) => lines[line - 1]).join("\n");

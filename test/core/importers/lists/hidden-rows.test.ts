@@ -83,6 +83,12 @@ test.each([
   expect(note).not.toContain("secret");
 });
 
+test("a second leader is quoted, also next to a column that is not read", async () => {
+  expect(await problemsOf("sid,state,notes\n1,leader,\n2,leader,\n", "f")).toEqual([
+    expect.stringContaining('found "leader"'),
+  ]);
+});
+
 test("a typo is quoted if every column is read", async () => {
   expect(await problemsOf("sid zxid host\n1 9 alpha\n2 0xg beta\n", "f")).toEqual([
     expect.stringContaining('found "0xg"'),
