@@ -1,5 +1,5 @@
 /**
- * A column that zk-elect does not read may hold passwords. Nothing proves that they stay in that column:
+ * A column whose heading zk-elect does not know may hold passwords. Nothing proves that they stay in that column:
  *
  *   sid zxid password
  *   2   my   secret      has lost its zxid, and still has three cells
@@ -17,7 +17,7 @@ import { statusWords } from "../../scenario/model/server-states.ts";
 import { findTable } from "./find-table.ts";
 import { type Grid, isComment, toGrid } from "./grid.ts";
 import { sentenceEnd, splitWords, sureSeparator } from "./lines.ts";
-import { hasUnreadColumn } from "./name-columns.ts";
+import { hasUnknownColumn } from "./name-columns.ts";
 import { isRowOfSids } from "./other-layouts.ts";
 import { findSidColumn, hasOnlyHeadings, isSid, listLines, type Table } from "./table.ts";
 
@@ -58,7 +58,7 @@ function findHiddenLines(lines: readonly string[], file: string): { headings: st
   const cells = (table?.header ?? grids.flatMap(listLikelyHeaders)[0])?.cells ?? [];
   // Below a row of sids, "S3 has just crashed" has as many cells as a row.
   const headings = cells.map(({ text }) => text).filter((text) => !isSid(text));
-  const firstLine = hasUnreadColumn({ headings }) ? Math.min(...cells.map(({ line }) => line)) : Infinity;
+  const firstLine = hasUnknownColumn({ headings }) ? Math.min(...cells.map(({ line }) => line)) : Infinity;
 
   const sidRow = table?.fieldRows ? table.header : grids.flatMap((grid) => grid.possibleHeaders).find(isRowOfSids);
   const isLostRow = (line: number) => sidRow !== undefined && mayBeLostRow(line, sidRow, table, lines);

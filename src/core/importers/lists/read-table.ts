@@ -5,7 +5,7 @@ import type { Description } from "../../scenario/model/description.ts";
 import { expandVoteColumns } from "../../scenario/parse-values/vote-tuples.ts";
 import { splitOffRemarks } from "./cell-remarks.ts";
 import { findTable } from "./find-table.ts";
-import { hasUnreadColumn, nameColumns } from "./name-columns.ts";
+import { isReadHeading, nameColumns } from "./name-columns.ts";
 import { buildServers } from "./rows-to-servers.ts";
 import { expandSidRanges, keepServerRows } from "./server-rows.ts";
 import { cellText, findSidColumn, type ReportCell, type Table } from "./table.ts";
@@ -23,7 +23,7 @@ export function readTable(text: string, file: string, ignoredColumns: readonly s
   if (!table) return undefined;
   const kept = dropColumns(table, ignoredColumns, file);
   // If every column is read, no cell holds a password.
-  const unevenRows = hasUnreadColumn(kept) ? findUnevenRows(table, file) : [];
+  const unevenRows = kept.headings?.every(isReadHeading) ? [] : findUnevenRows(table, file);
   return { ...tableToDescription(kept, file), unevenRows };
 }
 

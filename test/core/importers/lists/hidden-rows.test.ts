@@ -37,7 +37,7 @@ const passwords = [
 const columnOrders = fc
   .tuple(
     fc.subarray(readColumns, { minLength: 1 }),
-    fc.constantFrom("password", "login", "notes"),
+    fc.constantFrom("password", "login", "密码"),
     fc.constantFrom(...passwords),
   )
   .map(([read, heading, password]) => [["sid", "1", "2", "3"], ...read, [heading, password, password, password]])
@@ -84,15 +84,15 @@ test.each([
 });
 
 test("a second leader is quoted, also next to a column that is not read", async () => {
-  expect(await problemsOf("sid,state,notes\n1,leader,\n2,leader,\n", "f")).toEqual([
+  expect(await problemsOf("sid,state,login\n1,leader,\n2,leader,\n", "f")).toEqual([
     expect.stringContaining('found "leader"'),
   ]);
 });
 
-test("a typo is quoted if every column is read", async () => {
-  expect(await problemsOf("sid zxid host\n1 9 alpha\n2 0xg beta\n", "f")).toEqual([
+test.each(["host", "rack", "notes", "ip", "机房"])("a typo is quoted next to the known column %s", async (heading) => {
+  expect(await problemsOf(`sid zxid ${heading}\n1 9 alpha\n2 0xg beta\n`, "f")).toContainEqual(
     expect.stringContaining('found "0xg"'),
-  ]);
+  );
 });
 
 test("a skipped line below the header is named by its number, and one above it is quoted", async () => {

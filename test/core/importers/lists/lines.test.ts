@@ -9,9 +9,9 @@ describe("a row or a sentence", () => {
   });
 
   test.each([
-    ["sid,zxid,host,role\n1,8,a,participant\n2,lost,top,observer\n", "lost"],
+    ["sid,zxid,rack,role\n1,8,a,participant\n2,lost,top,observer\n", "lost"],
     ["sid,zxid,weight,role\n1,8,,participant\n2,lost,,observer\n", "lost"],
-    ["sid,zxid,host,role\nS1,8,a,participant\nS2,7 x,top,observer\n", "7 x"],
+    ["sid,zxid,rack,role\nS1,8,a,participant\nS2,7 x,top,observer\n", "7 x"],
     ["sid,zxid,alive,role\nS1,8,yes,participant\nS2,lost,yes,observer\n", "lost"],
   ])("%j has a row with the bad zxid %j", async (text, zxid) => {
     expect(await problemsOf(text, "f")).toEqual([expect.stringMatching(`^f:3:\\d: zxid: .* found "${zxid}"$`)]);

@@ -94,9 +94,9 @@ test.each([
   ["sid,1,2,3\nzxid,9,8,9\nNote, S3 crashes, who wins", 1, "--start 1+2"],
   ["sid,zxid\n1,9\n2,8\n4,8\n有5台服务器，3号宕机，5号宕机", 1, "--start 1+2+4"],
   ["sid,zxid\n1,9\n2,8\n3,9\n4,8\n5,9\nCrashed: 3, 5", 1, "--start 1+2+4"],
-  ["rack,sid,zxid\na,1,8\nb,2,9\nc,4,7\nTotal,3,24", 2, 'the row "-:5: ***"'],
-  ["rack,sid,zxid\na,1,8\nb,2,9\nc,3,7\nTotal,6,24", 2, 'the row "-:5: ***"'],
-  ["host,sid,zxid\na,1,8\nb,2,9\nc,3,7\nAverage,2,8", 2, 'the row "Average, 2, 8"'],
+  ["rack,sid,zxid\na,1,8\nb,2,9\nc,4,7\nTotal,3,24", 2, 'the row "Total, 3, 24"'],
+  ["rack,sid,zxid\na,1,8\nb,2,9\nc,3,7\nTotal,6,24", 2, 'the row "Total, 6, 24"'],
+  ["rack,sid,zxid\na,1,8\nb,2,9\nc,3,7\nAverage,2,8", 2, 'the row "Average, 2, 8"'],
 ])("%j elects S%i, with a note on %s", async (table, leader, quoted) => {
   expect(await simulate(table)).toMatchObject({ leader, note: expect.stringContaining(quoted) });
 });

@@ -19,8 +19,8 @@ test.each([
 });
 
 test("a full row, or a table whose columns are all read, keeps the error about its cell", async () => {
-  const typo = [expect.stringContaining(": state: expected")];
-  expect(await problemsOf(withRow("2,9,folower,hunter"), "f")).toEqual(typo);
+  const typo = [expect.stringContaining('found "folower"')];
+  expect(await problemsOf(withRow("2,9,folower,hunter"), "f")).toEqual([expect.stringContaining(": state: expected")]);
   expect(await problemsOf("| sid | state | notes |\n| 1 | up | |\n| 2 | folower | |", "f")).toEqual(typo);
   expect(await problemsOf("sid,state,epoch\n1,up,1\n2,folower\n", "f")).toEqual(typo);
 });
