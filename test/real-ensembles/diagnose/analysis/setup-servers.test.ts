@@ -27,6 +27,8 @@ const own = "/docker-entrypoint.sh zkServer.sh start-foreground";
 const number = `\${HOSTNAME##*-}`;
 const bash = (script: string) => ["bash", "-c", script];
 const exporting = (offset: number) => bash(`export ZOO_MY_ID=$((${number}+${offset})); exec ${own}`);
+const nested = (offset: number) =>
+  bash(`N=${number}; export ZOO_MY_ID="$(( $((N - 1)) + ${offset + 1} ))"; exec ${own}`);
 const writeMyid = `echo $((${number} + 1)) > /data/myid`;
 const lines = (firstId = 1, firstPod = 0, domain = "peers") =>
   [0, 1, 2].map((at) => `server.${firstId + at}=zk-${firstPod + at}.${domain}:2888:3888;2181`);
@@ -75,6 +77,8 @@ const init = (script: string, volumeMounts = [dataMount]) => ({
   initContainers: [{ name: "init", image: "busybox", command: bash(script), volumeMounts }],
 });
 
+const hook = { postStart: { exec: { command: ["/hook.sh"] } } };
+
 const withInit = (pod: Fields): Parts => ({ container: { volumeMounts: [dataMount] }, pod, spec: claims });
 
 describe("the id and the list of a StatefulSet's pods", () => {
@@ -114,6 +118,13 @@ describe("the id and the list of a StatefulSet's pods", () => {
       { container: { command: bash(`echo "$((${number}+1)) > /data/myid"; ${own}`) } },
       "4 id",
     ],
+    ["a sum within a sum", { container: { command: nested(1) } }, "0"],
+    ["that, with a wrong offset", { container: { command: nested(2) } }, "1 not-in-list"],
+    [
+      "a script that also replaces the list",
+      { container: { command: bash(`${writeMyid}; export ZOO_SERVERS=${number}; exec ${own}`) } },
+      "4 id",
+    ],
     ["a script file of the image", { container: { command: ["/start.sh"] } }, "4 id"],
     ["a further command", { container: { command: bash(`${writeMyid}; ./more; exec ${own}`) } }, "4 id"],
     ["a command after the server", { container: { command: bash(`${writeMyid}; ${own}; ./more`) } }, "4 id"],
@@ -136,12 +147,27 @@ describe("the id and the list of a StatefulSet's pods", () => {
     ["a zoo.cfg in a folder that is not read", withConfig(exporting(1), { path: "/etc/zoo.cfg" }), "4 list"],
     ["a zoo.cfg with another dataDir", withConfig(exporting(1), { dataDir: "/zk" }), "1 myid-missing"],
     ["a zoo.cfg, and the default id", withConfig(undefined), "1 duplicate-sid"],
+    [
+      "a zoo.cfg, no id, and a folder of the node that may have a myid",
+      {
+        ...withConfig(undefined, { pod: { volumes: [filesVolume, { name: "data", hostPath: { path: "/srv/zk" } }] } }),
+        spec: {},
+      },
+      "4 id",
+    ],
     ["an init container that writes myid", withConfig(undefined, { pod: init(writeMyid) }), "0"],
+    [
+      "a second one that may replace that myid",
+      withConfig(undefined, {
+        pod: { initContainers: [writeMyid, "cp -r /seed/. /data"].flatMap((script) => init(script).initContainers) },
+      }),
+      "4 id",
+    ],
     ["one that lacks the volume", withConfig(undefined, { pod: init(writeMyid, []) }), "4 id"],
     ["one that may copy a myid", withInit(init("cp -r /seed/. /data")), "4 id"],
     ["one that cannot reach the data", withInit(init("cp -r /seed/. /data", [])), "0"],
     ["one that only prepares the folder", withInit(init("mkdir -p /data/log && chown -R 1000:1000 /data")), "0"],
-    ["a hook", { container: { lifecycle: { postStart: { exec: { command: ["/hook.sh"] } } } } }, "4 id"],
+    ["a hook", { container: { lifecycle: hook } }, "4 id"],
     ["a placeholder in the hosts", { container: { env: [list(1, 0, "peers.$(NS).svc")] } }, "0"],
     [
       "that, and an unknown script",
@@ -214,20 +240,28 @@ describe("the id and the list of a StatefulSet's pods", () => {
     ["Confluent's chart", confluent(1), "0"],
     ["Confluent's chart with another offset", confluent(2), "1 not-in-list"],
     ["the tutorial", tutorial("start-zookeeper --servers=3 --heap=512M"), "0"],
+    [
+      "the tutorial, and a hook",
+      { container: { ...tutorial("start-zookeeper --servers=3").container, lifecycle: hook } },
+      "4 id",
+    ],
     ["the tutorial after another command", tutorial("./prepare; start-zookeeper --servers=3"), "4 id"],
   ])("with the script of %s", async (_, parts, expected) => {
     expect(await summarize(manifest(parts))).toBe(expected);
   });
 
-  test("Confluent's image overwrites a myid that a script has written", async () => {
-    const command = bash(`echo $((${number} + 1)) > /var/lib/zookeeper/data/myid; exec /etc/confluent/docker/run`);
-    const env = [
-      { name: "ZOOKEEPER_SERVERS", value: addresses.join(";") },
-      { name: "ZOOKEEPER_CLIENT_PORT", value: "2181" },
-      { name: "ZOOKEEPER_SERVER_ID", value: "1" },
-    ];
-    expect(await summarize(manifest({ container: { image: images.confluent, command, env } }))).toBe("1 duplicate-sid");
-  });
+  test.each([images.confluent, "confluentinc/cp-zookeeper:3.3.1"])(
+    "%s overwrites a myid that a script has written",
+    async (image) => {
+      const command = bash(`echo $((${number} + 1)) > /var/lib/zookeeper/data/myid; exec /etc/confluent/docker/run`);
+      const env = [
+        { name: "ZOOKEEPER_SERVERS", value: addresses.join(";") },
+        { name: "ZOOKEEPER_CLIENT_PORT", value: "2181" },
+        { name: "ZOOKEEPER_SERVER_ID", value: "1" },
+      ];
+      expect(await summarize(manifest({ container: { image, command, env } }))).toBe("1 duplicate-sid");
+    },
+  );
 
   slowTest("a script gets 0 exactly if bash gives each pod the id of its line", async () => {
     const scripts = fc
@@ -307,6 +341,18 @@ describe("containers", () => {
     [{ networks: { default: { use_service_name_alias: false } } }, "1 no-such-host"],
   ])("Compose services with %j", async (fields, expected) => {
     expect(await summarize(composeFile(officialServices({}, fields)))).toBe(expected);
+  });
+
+  test.each([
+    ["/entrypoint.sh /run.sh", "0"],
+    ["/entrypoint.sh /other.sh", "4 id"],
+  ])("Bitnami's image with the entrypoint %s", async (entrypoint, expected) => {
+    const define = (id: number) => ({
+      image: images.bitnami,
+      entrypoint,
+      environment: { ZOO_SERVER_ID: id, ZOO_SERVERS: "zk1:2888:3888,zk2:2888:3888,zk3:2888:3888" },
+    });
+    expect(await summarize(composeFile(services(define)))).toBe(expected);
   });
 
   test.each([
