@@ -55,6 +55,11 @@ test.each([
     "--restart 1,2 --members 1,2,3,4 --restart 3,4",
     "--restart 1 --restart 2 --members 1,2,3,4 --restart 3 --restart 4",
   ],
+  [
+    "--servers 5 --leader 3",
+    "--restart 1,2 --fail 4,5 --restart 4,5 --restart 1,2",
+    "--restart 1 --restart 2 --fail 4,5 --restart 4,5 --restart 1 --restart 2",
+  ],
 ])("after %s, %s first suggests one server at a time, and both suggestions run", async (before, typed, expected) => {
   const { err } = await simulate(`${before} ${typed}`);
   const [, inTurn, together] = /one server at a time, write (.+); for all at once, write (.+)\n/.exec(err) ?? [];
