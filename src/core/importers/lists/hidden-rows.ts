@@ -14,6 +14,7 @@ import { htmlTablesToText, type Row, separators } from "../../formats/tables.ts"
 import type { Description } from "../../scenario/model/description.ts";
 import type { ImportNotice, UnreadText } from "../../scenario/model/import-notice.ts";
 import { statusWords } from "../../scenario/model/server-states.ts";
+import { maxProseLength, readText } from "../prose/clauses.ts";
 import { findTable } from "./find-table.ts";
 import { type Grid, isComment, toGrid } from "./grid.ts";
 import { sentenceEnd, splitWords, sureSeparator } from "./lines.ts";
@@ -32,7 +33,8 @@ export function hideRows(read: Description | InputError, text: string, file: str
     isHidden(location.line ?? 0) ? { ...location, quotable } : location;
   if (read instanceof InputError) throw new InputError(read.faults.map(limitQuotes));
 
-  const unevenRows = (read.unevenRows ?? []).map(({ line = 0 }) => lines[line - 1]).join("\n");
+  const unevenLines = (read.unevenRows ?? []).map(({ line = 0 }) => line).filter(isHidden);
+  const unevenRows = unevenLines.map((line) => lines[line - 1]).join("\n");
   const hideInNotice = (notice: ImportNotice): ImportNotice[] => {
     if (notice.kind === "unread-fields")
       return [{ ...notice, unread: notice.unread.map((unread) => hideLine(unread, lines, isHidden, file)) }];
@@ -55,7 +57,8 @@ function findHiddenLines(lines: readonly string[], file: string): { headings: st
   const table = unlessRefused(() => findTable(lines.join("\n"), file));
   // Bad rows can keep a table from being found. The readers of lists and of sentences then quote them.
   const grids = table ? [] : separators.map((separator) => toGrid(lines, separator));
-  const cells = (table?.header ?? grids.flatMap(listLikelyHeaders)[0])?.cells ?? [];
+  const headers = table ? [table.header] : grids.flatMap(listLikelyHeaders);
+  const cells = headers.find((header) => !isTitleOfStory(header, lines))?.cells ?? [];
   // Below a row of sids, "S3 has just crashed" has as many cells as a row.
   const headings = cells.map(({ text }) => text).filter((text) => !isSid(text));
   const firstLine = hasUnknownColumn({ headings }) ? Math.min(...cells.map(({ line }) => line)) : Infinity;
@@ -65,6 +68,10 @@ function findHiddenLines(lines: readonly string[], file: string): { headings: st
   return { headings, isHidden: (line) => line >= firstLine || isLostRow(line) };
 }
 
+const idHeading = /\b(?:s|my|zx)id\b/i;
+/** `S1: zxid=8` or `(1, 8)`. */
+const listEntry = /^[\s-]*(?:\p{L}+ ?\d+(?::\s|：)|[(（]\d)/u;
+
 function listLikelyHeaders({ possibleHeaders: rows, separator, lines }: Grid): Row[] {
   const textOf = ({ line }: Row) => lines[line - 1] ?? "";
   const mayBeServer = (row: Row) => row.cells.some(({ text }) => isSid(text)) && !sentenceEnd.test(textOf(row));
@@ -72,9 +79,20 @@ function listLikelyHeaders({ possibleHeaders: rows, separator, lines }: Grid): R
     const text = textOf(header);
     if (!hasOnlyHeadings(header) || findSidColumn(header) === -1) return false;
     if (isComment(text) || /\d/.test(text) || sentenceEnd.test(text)) return false;
-    // A title such as `Node failure test` has a heading too.
-    return separator.isSure || /\b(?:s|my|zx)id\b/i.test(text) || rows.slice(index + 1).filter(mayBeServer).length > 1;
+    // A title such as `Votes as sid and zxid` or `Node failure test` has a heading too.
+    const below = rows.slice(index + 1);
+    if (below[0] && listEntry.test(textOf(below[0]))) return false;
+    return separator.isSure || idHeading.test(text) || below.filter(mayBeServer).length > 1;
   });
+}
+
+/** As `Node failure test` is above `S1 is the leader`. */
+function isTitleOfStory({ line }: Row, lines: readonly string[]): boolean {
+  const text = lines[line - 1] ?? "";
+  if (sureSeparator.test(text) || idHeading.test(text) || /\d/.test(text)) return false;
+  const next = lines.slice(line).find((below) => below.trim() !== "") ?? "";
+  // `S1 down` may be a short row.
+  return next.length <= maxProseLength && splitWords(next).length > 2 && !readText({ text: next, at: 0 }).unknown;
 }
 
 /** If each server has a column, the row of passwords itself may not fit, as `password my secret a b` does not. */

@@ -95,6 +95,10 @@ test.each(["host", "rack", "notes", "ip", "机房"])("a typo is quoted next to t
   );
 });
 
+test("a typo is quoted next to the numbers of the rows", async () => {
+  expect(await problemsOf("|#|sid|zxid|\n|1|1|8|\n|2|2|0xg|\n", "f")).toEqual([expect.stringContaining('found "0xg"')]);
+});
+
 test("a skipped line below the header is named by its number, and one above it is quoted", async () => {
   const { leader, note } = await simulate(
     "# exported by Ann\n# by hand\nsid,zxid,state,password\n1,8,up,a\n2,9,up,a\nfollower,hunter\n",
@@ -105,14 +109,29 @@ test("a skipped line below the header is named by its number, and one above it i
 });
 
 test("a password under host is not called the name of a server", async () => {
-  const { leader, note } = await simulate("sid,zxid,host,notes\n1,8,zk-0,\n2,9,hunter7\n3,7,zk-2,\n");
+  const { leader, note } = await simulate("sid,zxid,host,login\n1,8,zk-0,\n2,9,hunter7\n3,7,zk-2,\n");
   expect(leader).toBe(2);
   expect(note).toContain("zk-0");
   expect(note).not.toContain("hunter");
 });
 
-test("sentences below a title that has the word node are quoted", async () => {
-  expect(await problemsOf("Node crash\nThree servers. S1 wobbles a bit.\n", "f")).toEqual([
-    expect.stringContaining("S1 wobbles"),
-  ]);
+test("a row that lacks only its note keeps the name of its server", async () => {
+  const { note } = await simulate("sid,zxid,host,notes\n1,8,zk-0,\n2,9,zk-1\n3,7,zk-2,\n");
+  expect(note).toContain("zk-0, zk-1 and zk-2");
+});
+
+test.each([
+  ["Node crash\nThree servers. S1 wobbles a bit.", "S1 wobbles"],
+  ["Node failure test\nS1 is the leader\nS2 crashes\nS3 wobbles a bit", "S3 wobbles"],
+  ["Server restart\n\nThere are 3 servers\nS1 is the leader\nS3 wobbles a bit", "S3 wobbles"],
+  ["ZooKeeper node, example\nS1: zxid=8\nS2: zxid=0xg", '"0xg"'],
+  ["Votes as sid and zxid\n(1,8) (2,9)† (3,7)", "Votes as"],
+])("the title of %j is no header, so the error quotes the text", async (text, quoted) => {
+  expect(await problemsOf(text, "f")).toEqual([expect.stringContaining(quoted)]);
+});
+
+test("a short first row does not make its header a title", async () => {
+  const { note } = await simulate("server state password\nS1 down\nS2 hunter\nS3 leader hunter\n");
+  expect(note).toContain("-:3:");
+  expect(note).not.toContain("hunter");
 });
