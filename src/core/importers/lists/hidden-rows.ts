@@ -105,8 +105,8 @@ function mayBeLostRow(line: number, sidRow: Row, table: Table | undefined, lines
   return isSpaced && line > sidRow.line && !listLines(table).includes(line);
 }
 
-/** Replaces a hidden text with its place, such as `servers.csv:4: ***`. */
-function hideLine(unread: UnreadText, lines: readonly string[], isHidden: LineTest, file: string): UnreadText {
+/** Replaces a hidden text with its place, such as `servers.csv:4: ***`. A caller in JavaScript may give no file. */
+function hideLine(unread: UnreadText, lines: readonly string[], isHidden: LineTest, file = "-"): UnreadText {
   if (unread.text === undefined) return unread;
   // The text of a skipped row has commas between its cells.
   const parts = unread.text.split(", ");

@@ -1,5 +1,6 @@
 import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { readScenario } from "../../../../src/index.ts";
 import { run } from "../../../cli/fake-io.ts";
 import { sampleRuns } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
@@ -134,4 +135,27 @@ test("a short first row does not make its header a title", async () => {
   const { note } = await simulate("server state password\nS1 down\nS2 hunter\nS3 leader hunter\n");
   expect(note).toContain("-:3:");
   expect(note).not.toContain("hunter");
+});
+
+test("a typo is quoted in a row that fits below the row of sids", async () => {
+  expect(await problemsOf("sid 1 2 3\nzxid 8 0xg 7\n", "f")).toEqual([expect.stringContaining('found "0xg"')]);
+});
+
+test("a remark next to a value is named by its column and its server", async () => {
+  const { note } = await simulate("sid,zxid,login\n1,8,a\n2,9 (newest),a\n3,7,a\n");
+  expect(note).toContain('the text under "zxid" for S2');
+  expect(note).not.toContain("newest");
+});
+
+test("a text below an HTML table is hidden, though its line is unknown", async () => {
+  const rows = ["sid</td><td>zxid</td><td>login", "1</td><td>8</td><td>a", "2</td><td>9</td><td>a"];
+  const table = rows.map((cells) => `<tr><td>${cells}</td></tr>`).join("");
+  const { note } = await simulate(`<table>${table}</table><p>the login is hunter</p>`);
+  expect(note).toContain('the comment "***"');
+});
+
+test("the library reads a table with a hidden comment, also without a file name", async () => {
+  // @ts-expect-error JavaScript does not require the name.
+  const { servers } = await readScenario("sid,zxid,login\n1,8,a\n2,9,a\n# by Ann\n");
+  expect(servers).toHaveLength(2);
 });
