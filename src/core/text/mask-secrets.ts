@@ -113,7 +113,7 @@ function findSecrets(text: string): Span[] {
   return spans;
 }
 
-function isSecretKey(word: string): boolean {
+export function isSecretKey(word: string): boolean {
   const end = word.slice(-lookBehind);
   return passwordKey.test(end) || secretOrTokenKey.test(end) || jaasKey.test(word);
 }

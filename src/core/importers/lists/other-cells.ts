@@ -71,7 +71,7 @@ interface ReadColumn extends OtherColumn {
   readonly readings: readonly Reading[];
 }
 
-export function readOtherCells(written: readonly ParsedServer[], columns: readonly OtherColumn[], mayQuote: boolean) {
+export function readOtherCells(written: readonly ParsedServer[], columns: readonly OtherColumn[]) {
   const read = columns.map((column) => ({ ...column, readings: readColumn(column, written) }));
   const servers = written.map(({ server, status }, row) => {
     const merged = read.reduce((all, { readings }) => mergeStatus(all, readings[row]?.status ?? {}), status);
@@ -83,7 +83,7 @@ export function readOtherCells(written: readonly ParsedServer[], columns: readon
     ...servers.flatMap((_, row) => findContradiction(row, read) ?? findWinner(row, read) ?? []),
     ...read.flatMap((column) => findHarm(column, servers) ?? []),
   ];
-  const unread = read.flatMap((column) => listUnread(column, servers, mayQuote));
+  const unread = read.flatMap((column) => listUnread(column, servers));
   const names = columns.filter(({ kind, heading }) => kind === "names" && heading !== "");
   const leaderNote = findLeaderNote(read);
   return { servers, refusals, unread, leaderNote, names: names.flatMap(({ cells }) => listGivenNames(cells, servers)) };
@@ -232,17 +232,13 @@ function describeNoteColumn({ heading, readings, canBeIgnored }: ReadColumn, row
   return canBeIgnored ? { heading, hasStates } : undefined;
 }
 
-function listUnread(
-  { heading, cells, kind, readings }: ReadColumn,
-  servers: readonly ParsedServer[],
-  mayQuote: boolean,
-): UnreadText[] {
+function listUnread({ heading, cells, kind, readings }: ReadColumn, servers: readonly ParsedServer[]): UnreadText[] {
   return readings.flatMap(({ unread }, row): UnreadText[] => {
     if (isUnknown(unread.trim()) || (isPortName(heading) && !/\p{L}/u.test(unread))) return [];
     if (kind === "unknown" || kind === "inventory") return [{ name: heading }];
     // Only a cell that is partly read, as a name or a value, is quoted.
     const isPartlyRead = kind === "sids" || kind === "names" || (kind === "remarks" && matchColumnName(heading));
-    if (isPartlyRead && mayQuote) return [{ text: cells[row] ?? "", kind: "label" }];
+    if (isPartlyRead) return [{ text: cells[row] ?? "", kind: "label" }];
     return [{ name: heading, sid: Number(servers[row]?.server["sid"]) }];
   });
 }

@@ -23,7 +23,7 @@ describe("a cell", () => {
     "S1: zxid=8; S2: zxid=9 (newest); S3: zxid=7",
     "sid zxid\n1 8\n2 9 ← newest data\n3 7",
     "sid,1,2,3\nzxid,8,9 (newest),7",
-    "|sid|(sid, zxid)|state|\n|1|(1, 8)|up|\n|2|(2, 9) ← newest|up|\n|3|(3, 7)|up|",
+    "|sid|vote|state|\n|1|(1, 8)|up|\n|2|(2, 9) ← newest|up|\n|3|(3, 7)|up|",
   ])("may have a remark in %j", async (text) => {
     expect(await simulate(text)).toEqual({ leader: 2, note: expect.stringContaining("newest") });
   });

@@ -38,7 +38,7 @@ const passwords = [
 const columnOrders = fc
   .tuple(
     fc.subarray(readColumns, { minLength: 1 }),
-    fc.constantFrom("password", "login", "密码"),
+    fc.constantFrom("password", "DB_TOKEN", "密码"),
     fc.constantFrom(...passwords),
   )
   .map(([read, heading, password]) => [["sid", "1", "2", "3"], ...read, [heading, password, password, password]])
@@ -85,12 +85,12 @@ test.each([
 });
 
 test("a second leader is quoted, also next to a column that is not read", async () => {
-  expect(await problemsOf("sid,state,login\n1,leader,\n2,leader,\n", "f")).toEqual([
+  expect(await problemsOf("sid,state,password\n1,leader,\n2,leader,\n", "f")).toEqual([
     expect.stringContaining('found "leader"'),
   ]);
 });
 
-test.each(["host", "rack", "notes", "ip", "机房"])("a typo is quoted next to the known column %s", async (heading) => {
+test.each(["host", "rack", "notes", "uptime", "机房"])("a typo is quoted next to the column %s", async (heading) => {
   expect(await problemsOf(`sid zxid ${heading}\n1 9 alpha\n2 0xg beta\n`, "f")).toContainEqual(
     expect.stringContaining('found "0xg"'),
   );
@@ -110,7 +110,7 @@ test("a skipped line below the header is named by its number, and one above it i
 });
 
 test("a password under host is not called the name of a server", async () => {
-  const { leader, note } = await simulate("sid,zxid,host,login\n1,8,zk-0,\n2,9,hunter7\n3,7,zk-2,\n");
+  const { leader, note } = await simulate("sid,zxid,host,password\n1,8,zk-0,\n2,9,hunter7\n3,7,zk-2,\n");
   expect(leader).toBe(2);
   expect(note).toContain("zk-0");
   expect(note).not.toContain("hunter");
@@ -124,6 +124,8 @@ test("a row that lacks only its note keeps the name of its server", async () => 
 test.each([
   ["Node crash\nThree servers. S1 wobbles a bit.", "S1 wobbles"],
   ["Node failure test\nS1 is the leader\nS2 crashes\nS3 wobbles a bit", "S3 wobbles"],
+  ["Node failure test\nS1 crashes\nS3 wobbles a bit", "S3 wobbles"],
+  ["# has no password\nservers: [{ sid: 1, zxid: 0xg }]", '"0xg"'],
   ["Server restart\n\nThere are 3 servers\nS1 is the leader\nS3 wobbles a bit", "S3 wobbles"],
   ["ZooKeeper node, example\nS1: zxid=8\nS2: zxid=0xg", '"0xg"'],
   ["Votes as sid and zxid\n(1,8) (2,9)† (3,7)", "Votes as"],
@@ -141,21 +143,21 @@ test("a typo is quoted in a row that fits below the row of sids", async () => {
   expect(await problemsOf("sid 1 2 3\nzxid 8 0xg 7\n", "f")).toEqual([expect.stringContaining('found "0xg"')]);
 });
 
-test("a remark next to a value is named by its column and its server", async () => {
-  const { note } = await simulate("sid,zxid,login\n1,8,a\n2,9 (newest),a\n3,7,a\n");
-  expect(note).toContain('the text under "zxid" for S2');
+test("a remark next to a value is named by its line", async () => {
+  const { note } = await simulate("sid,zxid,password\n1,8,a\n2,9 (newest),a\n3,7,a\n");
+  expect(note).toContain('the remark in "-:3: ***"');
   expect(note).not.toContain("newest");
 });
 
 test("a text below an HTML table is hidden, though its line is unknown", async () => {
-  const rows = ["sid</td><td>zxid</td><td>login", "1</td><td>8</td><td>a", "2</td><td>9</td><td>a"];
+  const rows = ["sid</td><td>zxid</td><td>password", "1</td><td>8</td><td>a", "2</td><td>9</td><td>a"];
   const table = rows.map((cells) => `<tr><td>${cells}</td></tr>`).join("");
-  const { note } = await simulate(`<table>${table}</table><p>the login is hunter</p>`);
+  const { note } = await simulate(`<table>${table}</table><p>the password is hunter</p>`);
   expect(note).toContain('the comment "***"');
 });
 
 test("the library reads a table with a hidden comment, also without a file name", async () => {
   // @ts-expect-error JavaScript does not require the name.
-  const { servers } = await readScenario("sid,zxid,login\n1,8,a\n2,9,a\n# by Ann\n");
+  const { servers } = await readScenario("sid,zxid,password\n1,8,a\n2,9,a\n# by Ann\n");
   expect(servers).toHaveLength(2);
 });

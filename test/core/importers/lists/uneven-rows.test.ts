@@ -1,6 +1,44 @@
+import * as fc from "fast-check";
 import { expect, test } from "vitest";
+import { sampleRuns } from "../../../support/tiers.ts";
 import { problemsOf } from "../../scenario/helpers.ts";
 import { simulate } from "./simulate-table.ts";
+
+const columns = [
+  ["zxid", "9", "8", "7"],
+  ["epoch", "1", "1", "1"],
+  ["state", "follower", "follower", "leader"],
+  ["alive", "yes", "yes", "yes"],
+  ["login", "batterystaple", "batterystaple", "batterystaple"],
+];
+const layouts: readonly ((cells: readonly string[]) => string)[] = [
+  ...[",", ";", "\t", " "].map((separator) => (cells: readonly string[]) => cells.join(separator)),
+  (cells) => `| ${cells.join(" | ")} |`,
+  (cells) => `${cells.join(",")},`,
+  (cells) => `<tr><td>${cells.join("</td><td>")}</td></tr>`,
+];
+
+test("no error quotes a password, whichever cell a row lacks or has in excess", async () => {
+  const orders = fc.shuffledSubarray(columns, { minLength: columns.length });
+  const change = fc.record({
+    row: fc.integer({ min: 1, max: 3 }),
+    cell: fc.integer({ min: 1, max: 5 }),
+    isLong: fc.boolean(),
+  });
+  const law = fc.asyncProperty(
+    orders,
+    fc.constantFrom(...layouts),
+    change,
+    async (order, layout, { row, cell, isLong }) => {
+      const rows = ["sid", "1", "2", "3"].map((sid, at) => [sid, ...order.map((column) => column[at] ?? "")]);
+      if (isLong) rows[row]?.splice(cell, 0, "4");
+      else rows[row]?.splice(cell, 1);
+      const text = rows.map(layout).join("\n");
+      expect((await problemsOf(text, "f")).join("\n"), text).not.toContain("batterystaple");
+    },
+  );
+  await fc.assert(law, sampleRuns(300));
+});
 
 const withRow = (row: string) => `sid,zxid,state,password\n1,9,follower,hunter\n${row}\n3,9,leader,hunter\n`;
 const asMarkdown = (csv: string) => csv.replace(/^.+$/gm, (row) => `| ${row.replaceAll(",", " | ")} |`);
