@@ -113,9 +113,14 @@ function findSecrets(text: string): Span[] {
   return spans;
 }
 
-export function isSecretKey(word: string): boolean {
+function isSecretKey(word: string): boolean {
+  return namesSecret(word) || jaasKey.test(word);
+}
+
+/** True for `DB_PASSWORD` or `api-key`, but not for `user_name`, which holds a password only as a JAAS setting. */
+export function namesSecret(word: string): boolean {
   const end = word.slice(-lookBehind);
-  return passwordKey.test(end) || secretOrTokenKey.test(end) || jaasKey.test(word);
+  return passwordKey.test(end) || secretOrTokenKey.test(end);
 }
 
 function secretAfter(text: string, word: string, start: number): Span | undefined {

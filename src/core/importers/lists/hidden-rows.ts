@@ -14,7 +14,7 @@ import { htmlTablesToText } from "../../formats/tables.ts";
 import type { Description } from "../../scenario/model/description.ts";
 import type { ImportNotice, UnreadText } from "../../scenario/model/import-notice.ts";
 import { statusWords } from "../../scenario/model/server-states.ts";
-import { isSecretKey } from "../../text/mask-secrets.ts";
+import { namesSecret } from "../../text/mask-secrets.ts";
 import { findTable } from "./find-table.ts";
 import { isComment } from "./grid.ts";
 
@@ -57,8 +57,8 @@ export function hideRows(read: Description | InputError, text: string, file: str
 /** Bad rows can keep a table from being found, so the line alone decides. A setting with `:` or `=` is masked elsewhere. */
 function hasSecretHeading(line: string): boolean {
   if (isComment(line) || /[:=]/.test(line)) return false;
-  const words = line.match(/[\p{L}\d_.]+/gu) ?? [];
-  return words.length > 1 && words.some(isSecretKey);
+  const words = line.match(/[\p{L}\d][\p{L}\d_.-]*/gu) ?? [];
+  return words.length > 1 && words.some(namesSecret);
 }
 
 type LineTest = (line: number) => boolean;

@@ -38,7 +38,7 @@ const passwords = [
 const columnOrders = fc
   .tuple(
     fc.subarray(readColumns, { minLength: 1 }),
-    fc.constantFrom("password", "DB_TOKEN", "密码"),
+    fc.constantFrom("password", "DB_TOKEN", "api-key", "密码"),
     fc.constantFrom(...passwords),
   )
   .map(([read, heading, password]) => [["sid", "1", "2", "3"], ...read, [heading, password, password, password]])
@@ -90,10 +90,26 @@ test("a second leader is quoted, also next to a column that is not read", async 
   ]);
 });
 
-test.each(["host", "rack", "notes", "uptime", "机房"])("a typo is quoted next to the column %s", async (heading) => {
-  expect(await problemsOf(`sid zxid ${heading}\n1 9 alpha\n2 0xg beta\n`, "f")).toContainEqual(
-    expect.stringContaining('found "0xg"'),
-  );
+test.each(["host", "rack", "notes", "uptime", "user_name", "机房"])(
+  "a typo is quoted next to the column %s",
+  async (heading) => {
+    expect(await problemsOf(`sid zxid ${heading}\n1 9 alpha\n2 0xg beta\n`, "f")).toContainEqual(
+      expect.stringContaining('found "0xg"'),
+    );
+  },
+);
+
+test.each(["servers:\n  - sid: 1 # new password\n    zxid: 0xg\n", "Passwords\nsid,zxid\n1,8\n2,0xg\n"])(
+  "a setting or a single word is no heading, so the typo in %j is quoted",
+  async (text) => {
+    expect(await problemsOf(text, "f")).toEqual([expect.stringContaining('found "0xg"')]);
+  },
+);
+
+test("an error quotes the headings of a table with passwords", async () => {
+  expect(await problemsOf("sid,zxid,zxd,password\n1,8,7,a\n2,9,8,a\n", "f")).toEqual([
+    expect.stringContaining('unknown field "zxd"'),
+  ]);
 });
 
 test("a typo is quoted next to the numbers of the rows", async () => {
