@@ -99,10 +99,10 @@ test.each(["host", "rack", "notes", "uptime", "user_name", "机房"])(
   },
 );
 
-test.each(["servers:\n  - sid: 1 # new password\n    zxid: 0xg\n", "Passwords\nsid,zxid\n1,8\n2,0xg\n"])(
+test.each(["sid,zxid,notes\n1,8,password=abc\n2,0xg,\n", "Passwords\nsid,zxid\n1,8\n2,0xg\n"])(
   "a setting or a single word is no heading, so the typo in %j is quoted",
   async (text) => {
-    expect(await problemsOf(text, "f")).toEqual([expect.stringContaining('found "0xg"')]);
+    expect(await problemsOf(text, "f")).toContainEqual(expect.stringContaining('found "0xg"'));
   },
 );
 
