@@ -58,7 +58,7 @@ export function hideRows(read: Description | InputError, text: string, file: str
 function hasSecretHeading(line: string): boolean {
   if (isComment(line) || /[:=]/.test(line)) return false;
   const words = line.match(/[\p{L}\d][\p{L}\d_.-]*/gu) ?? [];
-  return words.length > 1 && words.some(namesSecret);
+  return words.length > 1 && words.flatMap((word) => [word, ...word.split("-")]).some(namesSecret);
 }
 
 type LineTest = (line: number) => boolean;

@@ -38,7 +38,7 @@ const passwords = [
 const columnOrders = fc
   .tuple(
     fc.subarray(readColumns, { minLength: 1 }),
-    fc.constantFrom("password", "DB_TOKEN", "api-key", "密码"),
+    fc.constantFrom("password", "DB_TOKEN", "password-prod", "api-key", "密码"),
     fc.constantFrom(...passwords),
   )
   .map(([read, heading, password]) => [["sid", "1", "2", "3"], ...read, [heading, password, password, password]])
