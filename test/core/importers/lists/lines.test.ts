@@ -150,7 +150,10 @@ describe("the sentences next to a table with one row", () => {
     expect((await read("sid,zxid\n1,8\nS1 is the leader.\n")).leader).toBe(1);
   });
 
-  test("may only ask who wins", async () => {
-    expect(await problemsOf("sid,zxid\n1,8\nWho wins?\n", "f")).toEqual([]);
-  });
+  test.each(["Who wins?", "All servers start at the same time.", "所有服务器同时启动。"])(
+    "may be %j",
+    async (sentence) => {
+      expect(await problemsOf(`sid,zxid\n1,8\n${sentence}\n`, "f")).toEqual([]);
+    },
+  );
 });
