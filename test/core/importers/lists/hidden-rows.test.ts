@@ -74,6 +74,12 @@ test("an error about a cell gives its place and what was expected", async () => 
   ]);
 });
 
+test.each(["password-prod", "db-password-prod", "api-key"])("a cell is not quoted below %s", async (heading) => {
+  expect(await problemsOf(`sid,zxid,${heading}\n1,9,\n2,hunter,\n`, "f")).toEqual([
+    expect.stringContaining("found another value (not shown"),
+  ]);
+});
+
 test.each([
   "sid 1 2 3\nzxid 9 8 7\npassword my secret my secret my secret\n",
   "sid 1 2 3\npassword my secret\n",

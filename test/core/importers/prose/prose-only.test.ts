@@ -101,6 +101,8 @@ test.each([
   [`${crashed} S5 leads.`, "S5 leads", "name only the first leader"],
   ["Three servers. Their zxids are 1, 2.", "Their zxids are 1, 2", "give each server one value"],
   ["Three servers start in turn. S3 never starts.", "S3 never starts", "tell each event once"],
+  ["Two servers. S1 crashes at the same time.", "S1 crashes at the same time", "tell each event once"],
+  ["Three servers. S1 starts in turn.", "S1 starts in turn", "tell each event once"],
   ["Five servers. What if S1 fails? What if S2 fails?", "What if S2 fails", "tell each event once"],
   ["Five servers. S3 leads. S1 is cut off. S2 is cut off.", "S2 is cut off", "heals before the next one"],
 ])("in %j, the phrase %j does not fit, and the error says why", async (text, clause, advice) => {
@@ -124,6 +126,10 @@ sampleEach([
     expect(await flagsOf(story)).toBe(flags);
     expect((await run(["simulate", ...flags.split(" ")])).code).toBe(0);
   }
+});
+
+test.each(["S1 starts.", "S1 has zxid 8."])("%j alone does not say how many servers there are", async (text) => {
+  expect(await problemsOf(text, "f")).toEqual([expect.stringContaining("how many servers there are")]);
 });
 
 test("a sentence that can be cut in two ways is refused", async () => {
